@@ -54,7 +54,9 @@ target_link_libraries(rollcall_test_main_gui PUBLIC Qt6::Widgets Qt6::Network Qt
 rollcall_precompile(rollcall_test_main_gui ${CMAKE_CURRENT_SOURCE_DIR}/support/pch_ui.h)
 
 # For the tests of the rooms from health on.
-add_library(rollcall_test_health STATIC support/FindingSamples.cpp support/SampleFile.cpp)
+add_library(rollcall_test_health STATIC support/FindingSamples.cpp support/SampleFile.cpp
+            support/samples/AccessSamples.cpp support/samples/ClusterSamples.cpp support/samples/LogSamples.cpp
+            support/samples/NodeSamples.cpp)
 target_link_libraries(rollcall_test_health PUBLIC rollcall_test_base rollcall_diagnosis Qt6::Sql)
 rollcall_precompile(rollcall_test_health ${CMAKE_CURRENT_SOURCE_DIR}/support/pch_health.h)
 

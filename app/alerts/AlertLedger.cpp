@@ -28,15 +28,18 @@ QStringList causeDigests(const Incident &incident)
 {
     const QString kind = isOfFailedRequests(incident.code)
                              ? QString()
-                             : TargetFault{.code = incident.code, .subject = subjectOf(incident.evidence)}.kin();
-    const QJsonValue log = incident.evidence[u"log"];
-    QStringList digests{nameDigest({kind}), nameDigest({kind + incident.evidence[u"reason"].toString() +
-                                                        log[u"known"].toString() + log[u"reason"].toString()})};
-    if (const QJsonValue change = incident.evidence[u"change"]; change.isObject())
-        digests << nameDigest({u"change "_s + subjectOf(change.toObject())});
-    if (incident.evidence.contains(u"daemon"))
-        digests << nameDigest({u"link "_s + incident.evidence[u"link"].toString()});
-    if (incident.evidence.contains(u"starved"))
+                             : TargetFault{.code = incident.code, .subject = incident.evidence->subject.text()}.kin();
+    const Evidence &evidence = *incident.evidence, &log = *evidence.log->evidence;
+    QStringList digests{nameDigest({kind}),
+                        nameDigest({kind + *evidence.said.reason + *log.logged.known + *log.said.reason})};
+    if (const auto &change = evidence.change) {
+        const Evidence::Subject subject{
+            .plugin = change->plugin, .setting = change->setting, .from = change->from, .to = change->to};
+        digests << nameDigest({u"change "_s + subject.text()});
+    }
+    if (incident.evidence->proxy.daemon)
+        digests << nameDigest({u"link "_s + *incident.evidence->proxy.link});
+    if (incident.evidence->starvedOf)
         digests << nameDigest({u"starved"_s});
     return digests;
 }
@@ -56,7 +59,7 @@ QString lengthOf(const Incident &incident, qint64 seconds)
 /// That news is about the whole incident. The problem of the moment may be one stage of it, on the first node to fail.
 bool beginsToComeAndGo(const Incident &said, const Incident &incident)
 {
-    return incident.isFlapping && !said.isFlapping && incident.problem.contains(u"id");
+    return incident.isFlapping && !said.isFlapping && !incident.problem.id.isEmpty();
 }
 
 /// A finding takes two attempts, but users have waited since the first.
@@ -90,11 +93,9 @@ AlertLedger::AlertLedger(Severity least, const QJsonObject &stored) : m_least(le
                                                   0,
                                                   {}});
             if (told.current.faults.empty())
-                told.current.faults =
-                    each[u"faults"].isArray()
-                        ? faultsFrom(each[u"faults"].toArray())
-                        : faultsOf(said->code, said->targets + said->problem[u"nodes"].toVariant().toStringList(),
-                                   said->evidence);
+                told.current.faults = each[u"faults"].isArray()
+                                          ? faultsFrom(each[u"faults"].toArray())
+                                          : faultsOf(said->code, said->targets + said->problem.nodes, said->evidence);
         }
     }
 }
@@ -131,7 +132,7 @@ void AlertLedger::introduce(const QJsonArray &waiting)
 {
     for (Told &told : m_told)
         told.isNewToReceiver = std::none_of(waiting.begin(), waiting.end(), [&told](const QJsonValue &alert) {
-            return alert[u"problem"][u"id"] == told.said.problem.value(u"id");
+            return alert[u"problem"][u"id"] == told.said.problem.id;
         });
 }
 
@@ -139,7 +140,7 @@ void AlertLedger::handBack(const OtherSender &recorder)
 {
     for (Told &told : m_told) {
         if (!told.isLeft && !recorder.alerts.isEmpty() && !isOfGuide(told.current.code) &&
-            recorder.alertOn(told.current, told.said.severity) == told.said.problem.value(u"id").toString())
+            recorder.alertOn(told.current, told.said.severity) == told.said.problem.id)
             m_hasChanged = told.isLeft = true;
     }
 }
@@ -166,8 +167,7 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
         if (told.isLeft && recorder.isThere()) {
             told.current = incident;
             return isOfGuide(incident.code) || (!incident.isOpen() && incident.closedAt.secsTo(state->utc) > 120) ||
-                   (recorder.presence == OtherSender::Presence::Serving &&
-                    !recorder.hasAlert(told.said.problem.value(u"id").toString()));
+                   (recorder.presence == OtherSender::Presence::Serving && !recorder.hasAlert(told.said.problem.id));
         }
         if (told.isLeft && state->isOffline)
             return false;
@@ -207,7 +207,7 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
         if ((told == m_told.end() || told->isLeft) &&
             leavesTo(recorder, incident, problem, awaited.try_emplace(incident.key, now).first->second, now))
             continue;
-        if (told == m_told.end() && (problem || (incident.isOpen() && incident.problem.contains(u"id"))))
+        if (told == m_told.end() && (problem || (incident.isOpen() && !incident.problem.id.isEmpty())))
             tell(m_told.emplace_back(), incident, problem, now);
         else if (problem &&
                  (told->isUnverified || told->isNewToReceiver || isUpdateDue(*told, incident, *problem, now)))
@@ -230,11 +230,11 @@ bool AlertLedger::leavesTo(const OtherSender &recorder, const Incident &incident
         return false;
     if (const auto id = recorder.alertOn(incident, problem ? problem->severity : incident.severity)) {
         const auto isKnown = [&](const Told &each) {
-            return each.current.key == incident.key || each.said.problem[u"id"] == *id;
+            return each.current.key == incident.key || each.said.problem.id == *id;
         };
         if (problem && !id->isEmpty() && std::ranges::none_of(m_told, isKnown)) {
             Told &told = m_told.emplace_back();
-            told.said.problem[u"id"] = *id;
+            told.said.problem.id = *id;
             tell(told, incident, problem, now);
             m_due.removeLast();
             told.isLeft = true;
@@ -267,7 +267,7 @@ bool AlertLedger::endsAsEffect(Told &effect, const Told &cause, TimePoint now)
     ended.harms.clear();
     tellEnd(effect, ended);
     QJsonObject alert = m_due.last().toObject();
-    alert[u"partOf"] = cause.said.problem[u"id"];
+    alert[u"partOf"] = cause.said.problem.id;
     m_due.replace(m_due.size() - 1, alert);
     return true;
 }
@@ -287,18 +287,16 @@ bool AlertLedger::isUpdateDue(const Told &told, const Incident &incident, const 
         return std::ranges::any_of(some, [&known](const QString &each) { return !known.contains(each); });
     };
     if (isWorse || hasNew(causeDigests(incident), told.causes + causeDigests(said)) ||
-        (hasNew(incident.targets, said.targets + said.problem[u"nodes"].toVariant().toStringList()) &&
-         told.impact < UserImpact::Level::Outage))
+        (hasNew(incident.targets, said.targets + said.problem.nodes) && told.impact < UserImpact::Level::Outage))
         return true;
     const Finding &cause = problem.cause();
-    const bool isOtherStage = said.problem[u"code"] != codeName(cause.code) && !isOfFailedRequests(cause.code) &&
+    const bool isOtherStage = said.problem.code != cause.code && !isOfFailedRequests(cause.code) &&
                               entryOf(cause.code).warmUp != WarmUp::Restarts &&
                               Milliseconds(cause.since.msecsTo(m_state->utc)) > UpdatePause;
-    const bool isNews = isOtherStage || said.isFlapping ||
-                        (incident.code != said.code && !isOfFailedRequests(incident.code)) ||
-                        (said.targets != incident.targets && cause.code == incident.code && !isShared(incident.code)) ||
-                        (told.impact < UserImpact::Level::Outage &&
-                         hasNew(problem.activities(), said.problem[u"activities"].toVariant().toStringList()));
+    const bool isNews =
+        isOtherStage || said.isFlapping || (incident.code != said.code && !isOfFailedRequests(incident.code)) ||
+        (said.targets != incident.targets && cause.code == incident.code && !isShared(incident.code)) ||
+        (told.impact < UserImpact::Level::Outage && hasNew(problem.activities(), *said.problem.activities));
     return isNews && !incident.isFlapping &&
            now >= told.toldAt + UpdatePause * (1 << std::clamp(told.updates - 3, 0, 4));
 }
@@ -306,20 +304,19 @@ bool AlertLedger::isUpdateDue(const Told &told, const Incident &incident, const 
 void AlertLedger::tell(Told &told, const Incident &incident, const Problem *problem, TimePoint now)
 {
     const ClusterState &state = stableOf(*m_state);
-    const ProblemStory story = problem ? storyOf(state, *problem) : storyFrom(incident.problem);
-    const UserImpact impact =
-        problem ? userImpactOf(state, *problem) : userImpactFrom(incident.problem[u"impact"].toObject());
-    QJsonObject json = problem ? toJson(*state.file, *problem, story) : incident.problem;
+    const ProblemStory story = problem ? storyOf(state, *problem) : incident.problem.story();
+    const UserImpact impact = problem ? userImpactOf(state, *problem) : incident.problem.impact.value_or(UserImpact());
+    ProblemSummary summary = problem ? ProblemSummary::of(*state.file, *problem, story) : incident.problem;
     const Incident before = told.said;
-    QString id = before.problem[u"id"].toString(json.value(u"id").toString());
+    if (!before.problem.id.isEmpty())
+        summary.id = before.problem.id;
     while (before.problem.isEmpty() &&
-           std::ranges::any_of(m_told, [&id](const Told &other) { return other.said.problem[u"id"] == id; }))
-        id += u'b';
-    json[u"id"] = id;
-    json[u"since"] = incident.openedAt.toUTC().toString(Qt::ISODateWithMs);
-    json[u"impact"] = toJson(impact);
+           std::ranges::any_of(m_told, [&summary](const Told &other) { return other.said.problem.id == summary.id; }))
+        summary.id += u'b';
+    summary.since = incident.openedAt;
+    summary.setImpact(impact);
     const bool isUpdate = !before.problem.isEmpty() && !told.isUnverified;
-    QJsonObject alert = alertOn(isUpdate ? u"changed"_s : u"opened"_s, json);
+    QJsonObject alert = alertOn(isUpdate ? u"changed"_s : u"opened"_s, toJson(summary));
     alert[u"cause"] = story.sentence;
     for (const AbandonedProcedure &each : m_abandoned) {
         if (problem && each.hasLeft(*state.file, *problem))
@@ -338,8 +335,7 @@ void AlertLedger::tell(Told &told, const Incident &incident, const Problem *prob
         all.removeDuplicates();
         return all;
     };
-    json[u"activities"] = QJsonArray::fromStringList(joined(before.problem[u"activities"].toVariant().toStringList() +
-                                                            json.value(u"activities").toVariant().toStringList()));
+    summary.activities = joined(*before.problem.activities + *summary.activities);
     told = {incident,
             incident,
             incident.isFlapping ? std::max(told.impact, impact.level) : impact.level,
@@ -348,7 +344,7 @@ void AlertLedger::tell(Told &told, const Incident &incident, const Problem *prob
             false,
             told.updates + int(isUpdate),
             now};
-    told.said.problem = json;
+    told.said.problem = summary;
     told.said.effects.clear();
     if (incident.isFlapping)
         told.said.targets = joined(incident.targets + before.targets);
@@ -356,15 +352,14 @@ void AlertLedger::tell(Told &told, const Incident &incident, const Problem *prob
 
 void AlertLedger::tellEnd(const Told &told, const Incident &incident)
 {
-    QJsonObject problem = told.said.problem;
-    if (incident.problem.contains(u"code") &&
-        (problem.value(u"code") != incident.problem[u"code"] || problem.value(u"parts") != incident.problem[u"parts"]))
-        (problem = incident.problem)[u"id"] = told.said.problem[u"id"];
-    problem[u"since"] = incident.openedAt.toUTC().toString(Qt::ISODateWithMs);
-    problem[u"impact"] = incident.problem[u"impact"].toObject(told.said.problem[u"impact"].toObject());
+    const ProblemSummary &said = told.said.problem, &last = incident.problem;
+    ProblemSummary problem = last.code && (last.code != said.code || last.part != said.part) ? last : said;
+    problem.id = said.id;
+    problem.since = incident.openedAt;
+    problem.impact = last.impact ? last.impact : said.impact;
     const QDateTime end = incident.lastSeenAt.isValid() ? incident.lastSeenAt : incident.course.back().at;
     const qint64 seconds = std::max<qint64>(0, end.toSecsSinceEpoch() - incident.openedAt.toSecsSinceEpoch());
-    QJsonObject alert = alertOn(u"resolved"_s, problem);
+    QJsonObject alert = alertOn(u"resolved"_s, toJson(problem));
     alert[u"durationSeconds"] = seconds;
     alert[u"detail"] = incident.obstacle.isEmpty() ? lengthOf(incident, seconds)
                                                    : u"%1, so this may not be over."_s.arg(incident.obstacle);

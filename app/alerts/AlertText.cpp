@@ -5,6 +5,7 @@
 #include "cluster/ExtraSettings.h"
 #include "diagnosis/ActivityRows.h"
 #include "diagnosis/ProblemOutline.h"
+#include "diagnosis/ProblemSummary.h"
 #include "diagnosis/Report.h"
 #include "health/activities/Activity.h"
 #include <QRegularExpression>
@@ -98,7 +99,7 @@ AlertText textOfAlert(const QJsonObject &alert)
 {
     const QString event = alert["event"_L1].toString();
     const QJsonObject problem = alert["problem"_L1].toObject();
-    ProblemStory story = storyFrom(problem);
+    ProblemStory story = problemSummaryFrom(problem).story();
     const bool isLate = alert["over"_L1].toBool();
     const bool isOpen = event == "opened"_L1 || event == "changed"_L1;
     const QString label = isLate ? u"ALREADY OVER"_s

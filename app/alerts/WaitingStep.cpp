@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/WaitingStep.h"
+#include "diagnosis/ProblemSummary.h"
 #include "diagnosis/Report.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/Journal.h"
@@ -15,7 +16,7 @@ namespace rollcall {
 QJsonObject waitingStepOf(const RolloutState &rollout, const ClusterFile &file, const QDateTime &now)
 {
     const ProcedureStep *step = rollout.current();
-    if (!step || rollout.isOver() || rollout.isPaused || !soak::holdOf(rollout).isEmpty())
+    if (!step || rollout.isOver() || rollout.isPaused || soak::holdOf(rollout))
         return {};
     const QDateTime since = rollout.times[rollout.step].enteredAt;
     const Milliseconds limit =
@@ -36,7 +37,7 @@ QJsonObject waitingStepOf(const RolloutState &rollout, const ClusterFile &file, 
     problem.id = u"guide-%1-%2"_s.arg(rollout.startedAt.toSecsSinceEpoch()).arg(step->id);
     problem.since = since;
     problem.roots.emplace_back();
-    QJsonObject json = toJson(file, problem, story);
+    QJsonObject json = toJson(ProblemSummary::of(file, problem, story));
     json.insert(u"code"_s, u"guide.waiting"_s);
     json.insert(u"findings"_s, QJsonArray());
     json.insert(u"nodes"_s, QJsonArray::fromStringList(step->nodes));
@@ -53,7 +54,7 @@ QJsonObject waitingStepOf(const ClusterFile &file, const QDateTime &now)
         // A run that has stopped has an alert of its own, and a dump or a download takes as long as it takes.
         const RolloutState &state = rollout.value();
         const bool isBusy = author.isRunning && state.current() && state.openRun() && state.current()->worked.isEmpty();
-        return isBusy || !author.work.stop.isEmpty() ? QJsonObject() : waitingStepOf(state, file, now);
+        return isBusy || author.work.stop ? QJsonObject() : waitingStepOf(state, file, now);
     }
     return {};
 }

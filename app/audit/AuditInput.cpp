@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
 
+#include "health/state/EvidenceJson.h"
+
 #include <QJsonArray>
 #include <algorithm>
 
@@ -131,7 +133,7 @@ std::optional<Verdict> AuditInput::found(std::initializer_list<Code> codes) cons
         const bool isMeant = std::find(codes.begin(), codes.end(), finding.code) != codes.end();
         if (!isMeant || finding.isPlanned || finding.severity == Severity::Info || isSetAside(finding))
             continue;
-        QJsonObject evidence = finding.evidence;
+        QJsonObject evidence = evidenceJson(*finding.evidence);
         evidence.insert(u"finding"_s, codeName(finding.code));
         return Verdict{resultOf(finding.severity), m_wording.message(file(), finding), evidence};
     }

@@ -188,7 +188,7 @@ Check checkByRule(const AuditInput &input, const ValueRule &rule, const ValuesBy
     QJsonObject seen;
     std::vector<TargetId> named;
     for (const auto &[id, values] : nodes) {
-        const std::optional<QJsonObject> evidence = rule.evidence(values);
+        const std::optional<Evidence> evidence = rule.evidence(values);
         if (!evidence)
             continue;
         QStringList shown;

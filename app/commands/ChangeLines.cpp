@@ -5,6 +5,7 @@
 #include "diagnosis/Causes.h"
 #include "diagnosis/Report.h"
 #include "diagnosis/VerdictWording.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/Wording.h"
 
 #include <QJsonArray>
@@ -41,12 +42,14 @@ QJsonValue withoutNumbers(const QJsonValue &value)
 
 bool isSameSubject(const Finding &a, const Finding &b)
 {
-    return a.code == b.code && a.targets == b.targets && a.evidence[u"activity"] == b.evidence[u"activity"];
+    return a.code == b.code && a.targets == b.targets && a.evidence->subject.activity == b.evidence->subject.activity;
 }
 
 bool isSame(const Finding &a, const Finding &b)
 {
-    return isSameSubject(a, b) && a.severity == b.severity && withoutNumbers(a.evidence) == withoutNumbers(b.evidence);
+    return isSameSubject(a, b) && a.severity == b.severity &&
+           (a.evidence == b.evidence ||
+            withoutNumbers(evidenceJson(*a.evidence)) == withoutNumbers(evidenceJson(*b.evidence)));
 }
 
 template <class Same>

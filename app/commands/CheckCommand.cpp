@@ -34,8 +34,8 @@ static QMap<QString, bool> failuresAtProxy(const ClusterState &state)
 {
     QMap<QString, bool> failures;
     for (const Finding &each : state.findings) {
-        if (each.evidence.contains(u"proxyStatus"))
-            failures[each.evidence[u"activity"].toString()] = each.evidence.contains(u"unconfirmed");
+        if (each.evidence->users.proxyStatus)
+            failures[*each.evidence->subject.activity] = each.evidence->users.isUnconfirmed;
     }
     return failures;
 }

@@ -511,7 +511,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     m_follow = std::make_unique<GuideFollow>(m_watch->watch(), m_clock, m_terminal, std::move(options));
     connect(m_follow.get(), &GuideFollow::finished, this, &GuideCommand::endAfterAlerts);
     connect(&m_watch->watch(), &Watch::stateChanged, this, [this] {
-        if (m_alerts || (m_watch->watch().state()->plannedWork.hold.isEmpty() && !m_follow->hasStopped()))
+        if (m_alerts || (!m_watch->watch().state()->plannedWork.hold && !m_follow->hasStopped()))
             return;
         m_alerts = m_watch->sendAlerts(m_terminal.errors);
         m_alerts->omitHeartbeat();

@@ -342,11 +342,11 @@ void GuidePrinter::showHold()
         showComparison();
         say(u"  To find out, the soak goes on for up to three minutes in all."_s);
     }
-    const QJsonObject evidence = soak::holdOf(m_rollout->state());
+    const EvidencePtr evidence = soak::holdOf(m_rollout->state());
     const GuideText shown = std::exchange(m_hold, hold ? soak::reasonOf(evidence) : GuideText());
     if (!hold || shown == m_hold)
         return;
-    if (evidence.contains(u"checking"))
+    if (evidence->work.isChecking)
         return showAdvice(u"checking"_s, *hold);
     showComparison();
     hold->headline.text.prepend(u"On hold. "_s);
@@ -450,7 +450,7 @@ void GuidePrinter::update(const StepOffer &offer, bool mayAsk)
             say(u"  This step's own commands are withdrawn."_s);
     }
     if (!hazard && state.phase != RolloutPhase::Entering && std::exchange(m_shown, step->id) != step->id) {
-        if (before.startsWith(step->id) && soak::holdOf(state).isEmpty())
+        if (before.startsWith(step->id) && !soak::holdOf(state))
             say(u"  It is safe to go on."_s);
         showStep(offer);
         m_prompt.clear();

@@ -45,8 +45,8 @@ bool GuideFollow::confirmManual()
 {
     const GateStatus *question = rollout()->question();
     if (!question || question->result.isDoubtful ||
-        (question->gate.kind == GateKind::Confirmed && !soak::holdOf(m_guide->state()).isEmpty()) ||
-        m_guide->state().isPaused || m_pasted || rollout()->isRejected(question->gate.id))
+        (question->gate.kind == GateKind::Confirmed && soak::holdOf(m_guide->state())) || m_guide->state().isPaused ||
+        m_pasted || rollout()->isRejected(question->gate.id))
         return false;
     const QString gate = question->gate.id;
     return perform({Action::Confirm, gate}) && (!rollout()->question() || rollout()->question()->gate.id != gate);

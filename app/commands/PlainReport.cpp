@@ -45,7 +45,7 @@ QString targetLine(const ClusterState &state, const TargetState &target, qsizety
     const Finding *reason =
         target.state != State::Ok && !target.findings.empty() ? findingsOf(state, target).front() : nullptr;
     const bool isInReason =
-        reason && reason->evidence.contains(u"goroutines") &&
+        reason && reason->evidence->figures.goroutines &&
         (reason->code == Code::NodeGoroutinesOverThreshold || reason->code == Code::GoroutinesAbovePeers);
     if (target.goroutines && !isInReason)
         parts.append(QString::number(*target.goroutines, 'f', 0) + u" goroutines"_s);

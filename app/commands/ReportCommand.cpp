@@ -49,9 +49,7 @@ Result<IncidentSource> incidentSourceAt(const QString &path, const ReportCommand
 /// An effect stands for its cause. The id of a problem, as `watch --json` prints it, counts too.
 bool isCaseCalled(const IncidentCase &of, const QString &id)
 {
-    const auto fits = [&id](const Incident &each) {
-        return QString::number(each.id) == id || each.problem[u"id"].toString() == id;
-    };
+    const auto fits = [&id](const Incident &each) { return QString::number(each.id) == id || each.problem.id == id; };
     return fits(of.incident) || std::ranges::any_of(of.effects, fits);
 }
 

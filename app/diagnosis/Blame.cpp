@@ -16,31 +16,28 @@ namespace rollcall {
 namespace {
 
 /// The names in all groups but the largest. If several are the largest, nothing tells which side is right.
-QJsonArray minorityOf(const QJsonArray &groups)
+QStringList minorityOf(const QList<QStringList> &groups)
 {
     std::multiset<qsizetype> sizes;
-    for (const auto group : groups)
-        sizes.insert(group.toArray().size());
-    QJsonArray names;
-    for (const auto each : groups) {
-        const QJsonArray group = each.toArray();
+    for (const QStringList &group : groups)
+        sizes.insert(group.size());
+    QStringList names;
+    for (const QStringList &group : groups) {
         if (group.size() < *sizes.rbegin() || sizes.count(group.size()) > 1)
-            std::copy(group.begin(), group.end(), std::back_inserter(names));
+            names += group;
     }
     return names;
 }
 
 /// Of each broken link, the end that has more of them; both ends if they have as many.
-QJsonArray endsOf(const QJsonArray &links)
+QStringList endsOf(const QList<Evidence::Links::Link> &links)
 {
     std::map<QString, std::set<QString>> lost;
-    for (const auto each : links) {
-        const QString from = each.toObject().value("from"_L1).toString();
-        const QString to = each.toObject().value("to"_L1).toString();
+    for (const auto &[from, to] : links) {
         lost[from].insert(to);
         lost[to].insert(from);
     }
-    QJsonArray names;
+    QStringList names;
     for (const auto &end : lost) {
         if (std::ranges::any_of(end.second,
                                 [&](const QString &other) { return lost.at(other).size() <= end.second.size(); }))
@@ -49,12 +46,11 @@ QJsonArray endsOf(const QJsonArray &links)
     return names;
 }
 
-QJsonArray culpritsIn(const Finding &cause)
+QStringList culpritsIn(const Evidence::Links &links)
 {
-    const auto list = [&cause](QLatin1StringView key) { return cause.evidence.value(key).toArray(); };
-    if (list("islands"_L1).size() > 1)
-        return minorityOf(list("islands"_L1));
-    return list("missing"_L1).isEmpty() ? minorityOf(list("views"_L1)) : endsOf(list("missing"_L1));
+    if (links.islands->size() > 1)
+        return minorityOf(*links.islands);
+    return links.missing->isEmpty() ? minorityOf(*links.views) : endsOf(*links.missing);
 }
 
 } // namespace
@@ -73,11 +69,9 @@ bool isAccusation(const Finding &finding)
                                            code == Code::GossipSuspect || code == Code::NodeUnasked);
 }
 
-std::vector<TargetId> targetsNamed(const ClusterFile &file, const QJsonArray &names)
+std::vector<TargetId> targetsNamed(const ClusterFile &file, const QStringList &names)
 {
-    QSet<QString> wanted;
-    for (const auto name : names)
-        wanted.insert(name.toString());
+    const QSet<QString> wanted(names.begin(), names.end());
     std::vector<TargetId> targets;
     for (int i = 0; i < file.targetCount() && std::ssize(targets) < wanted.size(); ++i) {
         if (wanted.contains(file.targetName(TargetId{i})))
@@ -89,13 +83,13 @@ std::vector<TargetId> targetsNamed(const ClusterFile &file, const QJsonArray &na
 std::vector<TargetId> blamedFor(const ClusterFile &file, const Finding &cause)
 {
     if (familyOf(cause.code) == Family::Computer || cause.code == Code::ClusterOverloaded ||
-        cause.evidence.contains("fromNodes"_L1) ||
-        (cause.evidence.contains("othersUntried"_L1) && !PartSubject::of(cause).type) ||
-        (isOfActivity(cause.code) && cause.evidence[u"shared"].toBool() && !PartSubject::of(cause).type))
+        cause.evidence->answer.isFromNodes ||
+        (cause.evidence->answer.areOthersUntried && !PartSubject::of(cause).type) ||
+        (isOfActivity(cause.code) && cause.evidence->isShared == true && !PartSubject::of(cause).type))
         return {};
     if (cause.code != Code::ClusterSplit)
         return cause.targets;
-    const std::vector<TargetId> culprits = targetsNamed(file, culpritsIn(cause));
+    const std::vector<TargetId> culprits = targetsNamed(file, culpritsIn(cause.evidence->links));
     return culprits.empty() ? cause.targets : culprits;
 }
 

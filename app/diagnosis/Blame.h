@@ -9,7 +9,7 @@ namespace rollcall {
 
 /// Whether findings with this code are about the links between nodes. Those also name nodes that only witness a fault.
 bool isOfLinks(Code code);
-/// Whether other nodes, listed as `by`, report that they have lost this one.
+/// Whether other nodes, its `reportedBy`, report that they have lost this one.
 bool isAccusation(const Finding &finding);
 
 /// The fewest targets that explain what the finding has seen, in file order: the smaller islands of a split, the ends
@@ -17,6 +17,6 @@ bool isAccusation(const Finding &finding);
 std::vector<TargetId> blamedFor(const ClusterFile &file, const Finding &cause);
 
 /// The targets with these names, in file order.
-std::vector<TargetId> targetsNamed(const ClusterFile &file, const QJsonArray &names);
+std::vector<TargetId> targetsNamed(const ClusterFile &file, const QStringList &names);
 
 } // namespace rollcall

@@ -13,7 +13,6 @@
 #include "health/parts/PartSubject.h"
 #include "health/rules/Starvation.h"
 #include "health/state/SiteShape.h"
-#include <QJsonArray>
 #include <algorithm>
 #include <set>
 
@@ -41,21 +40,22 @@ bool overlap(const std::vector<TargetId> &some, const std::vector<TargetId> &oth
 /// Whether a finding from a log is what a watch has seen from outside.
 bool isLoggedSideOf(const Finding &logged, const Finding &seen)
 {
-    const bool isOfProxy = logged.evidence[u"program"] == "nginx"_L1 && !isOver(logged);
-    if ((logged.evidence.contains(u"standing") || isOfProxy) &&
-        topicsAccountedForBy(seen).contains(logTopicOf(logged.code, logged.evidence)))
+    const bool isOfProxy = logged.evidence->logged.program == "nginx"_L1 && !isOver(logged);
+    if ((logged.evidence->logged.isStanding || isOfProxy) &&
+        topicsAccountedForBy(seen).contains(logTopicOf(logged.code, *logged.evidence)))
         return true;
-    if (seen.code == Code::JobFailed && logged.code == Code::LogRepeatedError && logged.evidence.contains(u"job"))
-        return logged.evidence[u"job"] == seen.evidence[u"name"];
+    if (seen.code == Code::JobFailed && logged.code == Code::LogRepeatedError && logged.evidence->logged.job)
+        return logged.evidence->logged.job == seen.evidence->subject.name;
     if (familyOf(logged.code) != Family::Logs || familyOf(seen.code) == Family::Logs ||
         !overlap(seen.targets, logged.targets))
         return false;
-    if (const QJsonValue quoted = seen.evidence[u"log"];
-        quoted[u"code"] == codeName(logged.code) &&
+    const Evidence::Logged &own = logged.evidence->logged;
+    if (const auto &quoted = seen.evidence->log;
+        quoted && quoted->code == logged.code &&
         (logged.code != Code::LogRepeatedError ||
-         (PartSubject::of(logged).type ? quoted[u"known"] == logged.evidence[u"known"]
-                                       : logTopicOf(logged.code, logged.evidence) == RequestsTopic ||
-                                             quoted[u"feature"] == logged.evidence[u"feature"])))
+         (PartSubject::of(logged).type ? quoted->evidence->logged.known == own.known
+                                       : logTopicOf(logged.code, *logged.evidence) == RequestsTopic ||
+                                             quoted->evidence->logged.feature == own.feature)))
         return true;
     if (isOver(logged))
         return false;
@@ -67,8 +67,8 @@ bool isLoggedSideOf(const Finding &logged, const Finding &seen)
 /// Whether something else answers at the node's address, so that the node itself may not run at all.
 bool isImpostor(const Finding &finding)
 {
-    return finding.code == Code::AnswerUnexpected && finding.evidence.value("status"_L1).toInt() < 500 &&
-           finding.evidence.value("probes"_L1).toArray().contains("ping"_L1);
+    return finding.code == Code::AnswerUnexpected && *finding.evidence->answer.status < 500 &&
+           finding.evidence->answer.probes->contains("ping"_L1);
 }
 
 /// Whether both are signs of one fault of a node, which the catalogue cannot tell by their codes.
@@ -95,8 +95,8 @@ bool isViewOfOutsider(const ClusterFile &file, const Finding &effect, const Find
     if (!isAccusation(effect) || !isAccusation(cause) || effect.targets == cause.targets ||
         entryOf(cause.code).rank > entryOf(effect.code).rank)
         return false;
-    const QJsonArray theirs = cause.evidence.value("by"_L1).toArray();
-    return effect.evidence.value("by"_L1).toArray() == QJsonArray{file.targetName(cause.targets.front())} &&
+    const QStringList &theirs = *cause.evidence->links.reportedBy;
+    return effect.evidence->links.reportedBy == QStringList{file.targetName(cause.targets.front())} &&
            (theirs.size() > 1 ||
             (cause.targets < effect.targets && theirs.contains(file.targetName(effect.targets.front()))));
 }
@@ -116,24 +116,23 @@ std::optional<bool> lostServiceExplains(const ClusterFile &file, const Finding &
         return false;
     const Node &witness = file.nodes[effect.targets.front().index()];
     if (effect.code == Code::NodeUnhealthy)
-        return witness.url.host() == node.url.host() && effect.evidence[u"message"].toString().contains(role.title);
+        return witness.url.host() == node.url.host() && effect.evidence->said.message->contains(role.title);
     return effect.code == Code::ComponentFailed && !role.part.isEmpty() &&
-           (effect.evidence[u"component"] == role.part ||
+           (effect.evidence->subject.component == role.part ||
             (role.hasOwnData && nodeRole(file, witness).part == role.part));
 }
 
 bool keepsUsersWaiting(const Finding &finding)
 {
     return finding.code == Code::DatabaseBlocked ||
-           (finding.code == Code::LogDatabaseTimeout && !isOver(finding) && finding.evidence.contains(u"status")) ||
-           (isOfActivity(finding.code) && finding.evidence[u"log"][u"code"] == codeName(Code::LogDatabaseTimeout));
+           (finding.code == Code::LogDatabaseTimeout && !isOver(finding) && finding.evidence->answer.status) ||
+           (isOfActivity(finding.code) && finding.evidence->loggedCode() == Code::LogDatabaseTimeout);
 }
 
 bool beganInTime(const ClusterFile &file, const Finding &effect, const Finding &cause)
 {
     const auto endsLongBefore = [](const Finding &one, const Finding &other) {
-        return isOver(one) &&
-               QDateTime::fromString(one.evidence[u"last"].toString(), Qt::ISODateWithMs).secsTo(other.since) > 3600;
+        return isOver(one) && one.evidence->logged.last->secsTo(other.since) > 3600;
     };
     if (familyOf(cause.code) == Family::Logs && (endsLongBefore(cause, effect) || endsLongBefore(effect, cause)))
         return false;
@@ -166,18 +165,17 @@ bool overlapInTime(const Finding &one, const Finding &other)
 /// Whether it only counts requests that failed, without a reason.
 bool countsRequests(const Finding &finding)
 {
-    const QJsonObject &evidence = finding.evidence;
+    const Evidence &evidence = *finding.evidence;
     return finding.code == Code::ActivityFailing ||
-           (finding.code == Code::LogRepeatedError && evidence[u"status"].toInt() >= 500 &&
-            !evidence.contains(u"known") && !evidence.contains(u"job") &&
-            logFeature(evidence[u"feature"].toString()).text.isEmpty());
+           (finding.code == Code::LogRepeatedError && *evidence.answer.status >= 500 && !evidence.logged.known &&
+            !evidence.logged.job && logFeature(*evidence.logged.feature).text.isEmpty());
 }
 
 bool waitsForDatabase(const Finding &finding)
 {
-    const KnownCause *known = knownCause(finding.evidence[u"known"].toString());
+    const KnownCause *known = knownCause(*finding.evidence->logged.known);
     return finding.code == Code::LogDatabaseUnreachable || (known && known->code == Code::LogDatabaseUnreachable) ||
-           finding.evidence[u"reasonCode"] == codeName(Code::LogDatabaseUnreachable);
+           finding.evidence->logged.reasonCode == Code::LogDatabaseUnreachable;
 }
 
 /// A container explains that requests get no answer, or that its clients cannot connect, if they began with it.
@@ -189,7 +187,7 @@ bool followsFromContainer(const Finding &effect, const Finding &container)
     if (!countsRequests(effect))
         return container.severity == Severity::Critical && !overlap(effect.targets, container.targets) &&
                waitsForDatabase(effect) && delay <= SameTime;
-    return isOfSilentNode(effect.evidence[u"proxyStatus"].toInt(effect.evidence[u"status"].toInt()));
+    return isOfSilentNode(effect.evidence->users.proxyStatus.valueOr(*effect.evidence->answer.status));
 }
 
 /// Opened files show when each finding began and ended, which tells more than the catalogue.
@@ -201,21 +199,21 @@ bool followsInFiles(const Finding &effect, const Finding &cause)
         return followsFromContainer(effect, cause);
     if (effect.code == Code::ContainerFailing)
         return cause.severity == Severity::Critical && familyOf(cause.code) == Family::Logs && !isOver(cause) &&
-               overlap(effect.targets, cause.targets) && !effect.evidence.contains(u"missing");
+               overlap(effect.targets, cause.targets) && !effect.evidence->missingProgram;
     if (effect.code == Code::GoroutinesWaiting)
-        return cause.evidence.contains(u"stopMs") && cause.targets == effect.targets;
+        return cause.evidence->logged.stopMs && cause.targets == effect.targets;
     if (cause.code == Code::ActivityFailing) // the same requests, counted twice
-        return effect.evidence.contains(u"onlyStatus") &&
-               effect.evidence[u"status"] == cause.evidence[u"proxyStatus"] && overlapInTime(effect, cause) &&
+        return effect.evidence->logged.hasOnlyStatus &&
+               effect.evidence->answer.status == cause.evidence->users.proxyStatus && overlapInTime(effect, cause) &&
                effect.since.secsTo(cause.since) <= FirstAttempt;
-    if (effect.code == Code::ActivityFailing && cause.evidence.contains(u"known") &&
-        cause.evidence[u"status"] == effect.evidence[u"proxyStatus"] &&
-        cause.evidence[u"count"] == effect.evidence[u"failed"])
+    if (effect.code == Code::ActivityFailing && cause.evidence->logged.known &&
+        cause.evidence->answer.status == effect.evidence->users.proxyStatus &&
+        effect.evidence->figures.failed == double(*cause.evidence->count))
         return overlapInTime(effect, cause); // the same requests, with their reason
     if (hasSameReason(effect, cause) && entryOf(cause.code).rank < entryOf(effect.code).rank)
         return overlapInTime(effect, cause);
     if (!countsRequests(effect))
-        return cause.evidence.contains(u"dependency") && waitsForDatabase(effect) && effect.until >= cause.since;
+        return cause.evidence->logged.isAwaited && waitsForDatabase(effect) && effect.until >= cause.since;
     constexpr Codes Harmless{Code::LogRepeatedError, Code::LogPluginFailed, Code::LogSmtpFailed};
     const qint64 slack = std::max(SameTime, cause.since.secsTo(cause.until) / 4);
     return !Harmless.contains(cause.code) && cause.since < cause.until &&
@@ -227,10 +225,10 @@ bool followsInFiles(const Finding &effect, const Finding &cause)
 
 bool hasSameReason(const Finding &one, const Finding &other)
 {
-    const QString ours = one.evidence[u"innermost"].toString();
-    const QString theirs = other.evidence[u"innermost"].toString();
-    return one.evidence.contains(u"known") && one.evidence[u"known"] == other.evidence[u"known"] && !ours.isEmpty() &&
-           !theirs.isEmpty() && (ours.endsWith(theirs) || theirs.endsWith(ours));
+    const QString ours = *one.evidence->said.innermost;
+    const QString theirs = *other.evidence->said.innermost;
+    return one.evidence->logged.known && one.evidence->logged.known == other.evidence->logged.known &&
+           !ours.isEmpty() && !theirs.isEmpty() && (ours.endsWith(theirs) || theirs.endsWith(ours));
 }
 
 Milliseconds timeToNotice(const ClusterFile &file, Code code)
@@ -290,22 +288,22 @@ bool Causes::isPassedOnByProxy(const Finding &effect, const Finding &cause) cons
     const Family family = familyOf(effect.code);
     if (family == Family::Answers || family == Family::Access)
         return cause.code == effect.code || (effect.code == Code::AnswerSlow && cause.code == Code::NodeUnreachable &&
-                                             cause.evidence.value("kind"_L1) == "timeout"_L1);
+                                             cause.evidence->answer.kind == "timeout"_L1);
     if (effect.code == Code::ProxyWebsocketRefused && cause.code == Code::NodeWebsocketRefused)
         return true;
     if (isOnlyBehindProxy(m_file) && effect.code == Code::ProxyError && cause.code == Code::NodeUnhealthy)
         return true; // the same answer, seen twice
                      // A proxy that refuses connections is down by itself; a silent one may be waiting for a node.
-    const bool isSilent = effect.code == Code::ProxyUnreachable && effect.evidence.value("kind"_L1) == "timeout"_L1;
+    const bool isSilent = effect.code == Code::ProxyUnreachable && effect.evidence->answer.kind == "timeout"_L1;
     if (effect.code != Code::ProxyError && !isSilent)
         return false;
     if (stopsServing(cause))
-        return m_unableNodes == servingNodeCount(m_file) || effect.evidence.contains("share"_L1) ||
-               (isSilent && cause.evidence.value("kind"_L1) == "timeout"_L1);
+        return m_unableNodes == servingNodeCount(m_file) || effect.evidence->figures.share ||
+               (isSilent && cause.evidence->answer.kind == "timeout"_L1);
     // Proxies give up on nodes that fail their requests.
     return (cause.code == Code::ErrorsHigh || cause.code == Code::ComponentFailed) &&
-           cause.evidence[u"component"] != "filestore"_L1 && cause.targets.size() == servingNodeCount(m_file) &&
-           effect.evidence.contains("share"_L1);
+           cause.evidence->subject.component != "filestore"_L1 && cause.targets.size() == servingNodeCount(m_file) &&
+           effect.evidence->figures.share;
 }
 
 bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) const
@@ -318,8 +316,7 @@ bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) con
     // A probe that expects something else of a node that is up, or goroutines that wait elsewhere, are other matters.
     if (!takesNodeAway(entry) && effect.code == Code::ProbeFailed && !isFailedRequest(effect))
         return false;
-    if (effect.evidence.contains("place"_L1) &&
-        (entry.scope == Scope::Database || cause.evidence.value("everywhere"_L1).toBool()))
+    if (effect.evidence->part.place && (entry.scope == Scope::Database || cause.evidence->users.failEverywhere == true))
         return PartSubject::of(effect).type == partNamed(u"database"_s);
     if (entry.scope == Scope::Database && familyOf(effect.code) == Family::Database)
         return cause.severity == Severity::Critical || cause.code == Code::DatabaseBlocked;
@@ -329,11 +326,11 @@ bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) con
         return true;
     // A failure explains that this plugin's state differs, but no other difference between plugins.
     if (cause.code == Code::PluginFailed)
-        return effect.evidence.contains("byFailure"_L1) && subjectOf(effect) == subjectOf(cause);
+        return effect.evidence->compared.isByFailure && effect.evidence->subject == cause.evidence->subject;
     if (cause.code == Code::ClusterSplit) {
         const std::vector<TargetId> &cutOff = m_cutOff.at(&cause);
         return overlap(effect.targets, cutOff) ||
-               overlap(targetsNamed(m_file, effect.evidence.value("by"_L1).toArray()), cutOff);
+               overlap(targetsNamed(m_file, *effect.evidence->links.reportedBy), cutOff);
     }
     if (effect.targets.empty() || cause.targets.empty())
         return entry.scope == Scope::Cluster && entryOf(effect.code).scope == Scope::Cluster;
@@ -344,7 +341,7 @@ bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) con
 bool Causes::follows(const Finding &effect, const Finding &cause) const
 {
     if (cause.code == Code::UpgradeStopped || effect.code == Code::UpgradeStopped) // its node is overdue, too
-        return effect.code != Code::UpgradeStopped && effect.evidence.contains(u"stalled");
+        return effect.code != Code::UpgradeStopped && effect.evidence->work.isStalled;
     if (cause.code == Code::UpgradeHeld || effect.code == Code::UpgradeHeld)
         return effect.code != Code::UpgradeHeld && Regression::explains(cause, effect);
     if (const bool isByFiles = followsInFiles(effect, cause);
@@ -355,17 +352,16 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
     if (isStarved(effect) && entryOf(cause.code).rank > Rank::Planned &&
         cause.code != Code::NodeGoroutinesOverThreshold)
         return false;
-    if (cause.code == Code::ProxyMisconfigured && effect.evidence[u"proxyStatus"] == 413)
-        return cause.evidence[u"rule"] == "nginx.body_size"_L1;
+    if (cause.code == Code::ProxyMisconfigured && effect.evidence->users.proxyStatus == 413)
+        return cause.evidence->proxy.rule == "nginx.body_size"_L1;
     // Each setting of the proxy says what it explains; one of them is about a single node.
-    if (const QJsonValue node = cause.evidence[u"instance"]; cause.code == Code::ProxyMisconfigured)
-        return cause.evidence[u"explains"].toArray().contains(codeName(effect.code)) &&
+    if (const Stated<QString> &node = cause.evidence->subject.instance; cause.code == Code::ProxyMisconfigured)
+        return std::ranges::contains(*cause.evidence->proxy.explains, effect.code) &&
                (overlap(effect.targets, cause.targets) || isOfActivity(effect.code)) &&
-               (effect.targets.size() == 1 || !node.isString() ||
-                overlap(effect.targets, targetsNamed(m_file, {node})));
+               (effect.targets.size() == 1 || !node || overlap(effect.targets, targetsNamed(m_file, {*node})));
     // A proxy gives up on nodes that keep users waiting.
     if ((effect.code == Code::ProxyError || effect.code == Code::ProxyWebsocketRefused) && keepsUsersWaiting(cause))
-        return isOfSilentNode(effect.evidence[u"status"].toInt(504)) && beganInTime(m_file, effect, cause);
+        return isOfSilentNode(effect.evidence->answer.status.valueOr(504)) && beganInTime(m_file, effect, cause);
     if (cause.code == Code::ProxyError && keepsUsersWaiting(effect))
         return false;
     // What is only unknown explains no alarm.
@@ -378,8 +374,8 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
         if (part && part->kind != u"database" && !part->probes.contains(u"*") && !isSuspectOf(effect, *part))
             return false;
     }
-    if (effect.evidence.contains(u"standing") && familyOf(cause.code) != Family::Logs &&
-        isOlderMatter(effect.code, effect.evidence, cause.since.toMSecsSinceEpoch()))
+    if (effect.evidence->logged.isStanding && familyOf(cause.code) != Family::Logs &&
+        isOlderMatter(effect.code, *effect.evidence, cause.since.toMSecsSinceEpoch()))
         return false;
     if (isLoggedSideOf(effect, cause))
         return true;
@@ -389,8 +385,8 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
     if (const std::optional<bool> byService = lostServiceExplains(m_file, cause, effect))
         return *byService && beganInTime(m_file, effect, cause);
     // Requests that wait for a lock take all threads, so that none is left for the health check.
-    if (cause.code == Code::DatabaseBlocked && effect.evidence.contains(u"seemsBusy"))
-        return (effect.evidence[u"seemsBusy"].toBool() || cause.severity == Severity::Critical) &&
+    if (cause.code == Code::DatabaseBlocked && effect.evidence->answer.seemsBusy.has_value())
+        return (effect.evidence->answer.seemsBusy == true || cause.severity == Severity::Critical) &&
                beganInTime(m_file, effect, cause);
     const std::optional<bool> byPart = partExplains(m_file, cause, effect);
     return ((byPart ? *byPart : followsByCatalogue(effect, cause)) || isPassedOnByProxy(effect, cause) ||
@@ -419,8 +415,7 @@ const Finding *Causes::causeOf(const Finding &effect, Severity atLeast) const
     };
     if (!effect.targets.empty())
         considerThoseOf(effect.targets.front());
-    if (const QJsonArray by = isAccusation(effect) ? effect.evidence.value("by"_L1).toArray() : QJsonArray();
-        by.size() == 1)
+    if (const QStringList &by = *effect.evidence->links.reportedBy; isAccusation(effect) && by.size() == 1)
         std::ranges::for_each(targetsNamed(m_file, by), considerThoseOf);
     std::ranges::for_each(m_examples, consider);
     return deepest;

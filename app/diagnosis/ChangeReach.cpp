@@ -24,9 +24,9 @@ bool isMereSymptom(const Finding &finding)
     static constexpr std::array codes{Code::ActivityFailing,  Code::ActivitySlow,  Code::ErrorsHigh,
                                       Code::ErrorsAbovePeers, Code::AuthForbidden, Code::AnswerUnexpected,
                                       Code::LogRepeatedError, Code::LogKnownError, Code::ConfigMismatch};
-    const QJsonValue logged = finding.evidence[u"log"][u"code"];
+    const std::optional<Code> logged = finding.evidence->loggedCode();
     return (isFailedRequest(finding) || std::ranges::count(codes, finding.code) > 0) &&
-           (!logged.isString() || std::ranges::count(codes, codeFromName(logged.toString())) > 0);
+           (!logged || std::ranges::count(codes, *logged) > 0);
 }
 
 bool settingMatches(const QString &key, const QJsonValue &pattern)
@@ -37,21 +37,24 @@ bool settingMatches(const QString &key, const QJsonValue &pattern)
 } // namespace
 
 ChangeReach::ChangeReach(const ClusterState &state, const Problem &problem)
-    : m_reason(partReasonIn(problem.cause().evidence).value(u"id").toString())
+    : m_reason(partReasonIn(*problem.cause().evidence).value(u"id").toString())
 {
     const Finding &cause = problem.cause();
     const PartSubject part = PartSubject::of(cause);
-    m_topics << codeName(cause.code) << cause.evidence[u"log"][u"code"].toString();
+    m_topics << codeName(cause.code) << cause.evidence->loggedCode().transform(codeName).value_or(QString());
     if (problem.part)
         m_topics << problem.part->kind << problem.part->kind + u' ' + m_reason;
     else if (!activityNamed(m_reason))
         m_topics << m_reason;
     m_words = part.instance;
-    for (const QJsonObject &evidence : {cause.evidence, cause.evidence[u"log"].toObject()}) {
-        for (const QStringView key : {u"logged", u"message", u"error", u"detail", u"got", u"logSettings"})
-            m_words += u'\n' + evidence[key].toString();
+    for (const EvidencePtr &each : {cause.evidence, cause.evidence->log->evidence}) {
+        const Evidence::Said &said = each->said;
+        m_words +=
+            u'\n' +
+            QStringList{*said.logged, *said.message, *said.error, *said.detail, *said.got, *each->logged.settings}.join(
+                u'\n');
         if ((!problem.part || problem.part->isEach) && cause.code != Code::PluginMismatch)
-            m_words += u'\n' + evidence[u"plugin"].toString();
+            m_words += u'\n' + *each->subject.plugin;
     }
     if (problem.part || !isMereSymptom(cause))
         return;
@@ -66,25 +69,25 @@ ChangeReach::ChangeReach(const ClusterState &state, const Problem &problem)
 
 void ChangeReach::addSymptom(const Finding &finding)
 {
-    const QJsonObject &evidence = finding.evidence;
+    const Evidence &evidence = *finding.evidence;
     if (familyOf(finding.code) == Family::Logs) {
-        m_topics << u"errors"_s << logFeature(evidence[u"feature"].toString()).activity;
+        m_topics << u"errors"_s << logFeature(*evidence.logged.feature).activity;
         return;
     }
     // The proxy found no node, which is not the work of a setting.
-    if (evidence[u"proxyStatus"] == 502 || evidence[u"proxyStatus"] == 503)
+    if (evidence.users.proxyStatus == 502 || evidence.users.proxyStatus == 503)
         return;
     if (finding.code == Code::ErrorsHigh || finding.code == Code::ErrorsAbovePeers)
         m_topics << u"requests"_s << u"server errors"_s;
     if (finding.code == Code::ActivityFailing)
-        m_failing << evidence[u"activity"].toString();
+        m_failing << *evidence.subject.activity;
     if (finding.code == Code::ActivitySlow)
         m_topics << u"slow"_s;
     for (const Activity &activity : allActivities()) {
         const QString probe = activity.row[u"probes"][0].toString(u"?"_s);
-        if (evidence[u"activity"] == activity.id ||
-            evidence[u"probes"].toArray().contains(QString(u"canary."_s + probe)) ||
-            (isFailedRequest(finding) && evidence[u"probe"].toString(u"file"_s) == probe))
+        if (evidence.subject.activity == activity.id ||
+            evidence.answer.probes->contains(QString(u"canary."_s + probe)) ||
+            (isFailedRequest(finding) && evidence.subject.probe.valueOr(u"file"_s) == probe))
             m_topics << activity.id << u"requests"_s;
     }
 }
@@ -108,7 +111,7 @@ ChangeReach::Fit ChangeReach::fitOfSetting(const QString &key, const QString &va
     if (key.isEmpty())
         return touches(data[u"hidden"]) ? Fit::Broad : Fit::None;
     if (key.startsWith(u"PluginSettings.Plugins."))
-        return key.count(u'.') < 3 ? Fit::None : fitOf({{u"plugin"_s, key.section(u'.', 2, -2)}, {u"enabled"_s, true}});
+        return key.count(u'.') < 3 ? Fit::None : fitOf({.plugin = key.section(u'.', 2, -2), .isEnabled = true});
     if (settingMatches(key, data[u"harmless"]) || (data[u"connection"][u"reasons"].toArray().contains(m_reason) &&
                                                    !settingMatches(key, data[u"connection"][u"settings"])))
         return Fit::None;
@@ -135,25 +138,24 @@ ChangeReach::Fit ChangeReach::fitOfSetting(const QString &key, const QString &va
     return Fit::None;
 }
 
-ChangeReach::Fit ChangeReach::fitOf(const QJsonObject &change) const
+ChangeReach::Fit ChangeReach::fitOf(const SuspectedChange &change) const
 {
-    if (const double from = change[u"from"].toString().toDouble();
-        from > 0 && change[u"to"].toString().toDouble() > from &&
-        settingMatches(change[u"setting"].toString(), causeData(u"changes")[u"limits"]))
+    if (const double from = change.from->toDouble();
+        from > 0 && change.to->toDouble() > from && settingMatches(*change.setting, causeData(u"changes")[u"limits"]))
         return Fit::None;
-    if (change.contains(u"setting"))
-        return fitOfSetting(change[u"setting"].toString(), change[u"to"].toString());
-    if (change.contains(u"plugin") && names(change[u"plugin"].toString()))
+    if (change.setting)
+        return fitOfSetting(*change.setting, *change.to);
+    if (change.plugin && names(*change.plugin))
         return Fit::Named;
     const QJsonValue data = causeData(u"changes");
     if (data[u"connection"][u"reasons"].toArray().contains(m_reason))
         return Fit::None;
-    if (change.contains(u"restart"))
+    if (change.restarted)
         return touches(data[u"restart"]) ? Fit::Restart : Fit::None;
-    const bool isOn = change[u"enabled"].toBool(!change[u"to"].toString().isEmpty());
-    return touches(data[change.contains(u"version") ? "version"_L1
-                        : isOn                      ? "plugin"_L1
-                                                    : "pluginOff"_L1])
+    const bool isOn = change.isEnabled.value_or(!change.to->isEmpty());
+    return touches(data[change.isOfVersion ? "version"_L1
+                        : isOn             ? "plugin"_L1
+                                           : "pluginOff"_L1])
                ? Fit::Broad
                : Fit::None;
 }

@@ -17,8 +17,7 @@ public:
     enum class Fit { None, Restart, Unlisted, Broad, Narrow, Named };
 
     ChangeReach(const ClusterState &state, const Problem &problem);
-    /// `change` is as under ChangeKey.
-    Fit fitOf(const QJsonObject &change) const;
+    Fit fitOf(const SuspectedChange &change) const;
 
 private:
     void addSymptom(const Finding &finding);

@@ -21,18 +21,15 @@ struct ChangeSuspects::Onset
     {
         const qint64 now = state.utc.toMSecsSinceEpoch();
         const auto utcOf = [&](TimePoint at) { return now - (state.at - at) / Milliseconds(1); };
-        const auto logged = [&](QStringView key) {
-            const QDateTime at = QDateTime::fromString(problem.cause().evidence[key].toString(), Qt::ISODateWithMs);
-            return at.isValid() ? at.toMSecsSinceEpoch() : began;
-        };
+        const Evidence &evidence = *problem.cause().evidence;
+        const auto logged = [this](const QDateTime &at) { return at.isValid() ? at.toMSecsSinceEpoch() : began; };
         failedAt = now - 5 * MinuteMs; // a finding may outlast its fault by that long
         if (familyOf(problem.cause().code) == Family::Logs) {
-            failedAt = logged(u"last");
-            began = std::min(began, logged(u"first"));
+            failedAt = logged(*evidence.logged.last);
+            began = std::min(began, logged(*evidence.logged.first));
         }
-        if (const QJsonValue last = problem.cause().evidence[u"log"][u"last"]; last.isString())
-            failedAt =
-                std::max(failedAt, QDateTime::fromString(last.toString(), Qt::ISODateWithMs).toMSecsSinceEpoch());
+        if (const Stated<QDateTime> &last = evidence.log->evidence->logged.last)
+            failedAt = std::max(failedAt, last->toMSecsSinceEpoch());
         if (!state.activities)
             return;
         const QStringList suffering = problem.activities();
@@ -44,7 +41,7 @@ struct ChangeSuspects::Onset
                 continue;
             began = std::min(began, utcOf(each.streak.first));
             failedAt = utcOf(each.streak.last);
-            if (problem.cause().evidence[u"most"].toBool(true))
+            if (evidence.users.doMostFail.value_or(true))
                 workedAt = std::min(workedAt.value_or(now), each.workedAt ? utcOf(*each.workedAt) : 0);
         }
     }
@@ -79,7 +76,7 @@ struct ChangeSuspects::Onset
     std::optional<bool> hasWorked;
 };
 
-void ChangeSuspects::add(const HistoryEvent &event, const QString &subject, const QJsonObject &change)
+void ChangeSuspects::add(const HistoryEvent &event, const QString &subject, const SuspectedChange &change)
 {
     constexpr std::size_t Most = 200;
     std::erase_if(m_suspects, [&event](const Suspect &each) { return event.at - each.lastAt > MinuteMs * 60 * 24; });
@@ -93,7 +90,7 @@ void ChangeSuspects::add(const HistoryEvent &event, const QString &subject, cons
             return;
         }
         last->replacedAt = event.at;
-        next.isCure = last->wasSuspected && last->change.value(u"from") == change[u"to"];
+        next.isCure = last->wasSuspected && last->change.from == change.to;
     }
     if (m_suspects.size() >= Most)
         m_suspects.erase(m_suspects.begin());
@@ -104,29 +101,33 @@ void ChangeSuspects::add(const HistoryEvent &event)
 {
     using enum HistoryEvent::Kind;
     const QJsonObject &facts = event.facts;
+    const auto textIn = [](const QJsonValue &fact) { return fact.isString() ? fact.toString() : Stated<QString>(); };
     if (event.kind == Restart) {
         // Some settings only take effect now.
         for (Suspect &each : m_suspects) {
-            if (each.change.contains(u"setting") && event.at - each.at < 30 * MinuteMs)
+            if (each.change.setting && event.at - each.at < 30 * MinuteMs)
                 each.lastAt = std::max(each.lastAt, event.at);
         }
-        add(event, u"restart "_s + event.target, {{u"restart"_s, event.target}});
+        add(event, u"restart "_s + event.target, {.restarted = event.target});
     } else if (event.kind == VersionChange) {
-        add(event, u"version"_s, {{u"version"_s, true}, {u"from"_s, facts[u"from"]}, {u"to"_s, facts[u"to"]}});
+        add(event, u"version"_s, {.isOfVersion = true, .from = textIn(facts[u"from"]), .to = textIn(facts[u"to"])});
     } else if (event.kind == PluginChange && facts[u"from"] != ""_L1) { // a new one does nothing until it is enabled
-        add(event, (facts.contains(u"enabled") ? u"state "_s : u"plugin "_s) + facts[u"plugin"].toString(), facts);
+        const SuspectedChange change{.plugin = facts[u"plugin"].toString(),
+                                     .from = textIn(facts[u"from"]),
+                                     .to = textIn(facts[u"to"]),
+                                     .isEnabled = facts.contains(u"enabled") ? std::optional(facts[u"enabled"].toBool())
+                                                                             : std::nullopt};
+        add(event, (change.isEnabled.has_value() ? u"state "_s : u"plugin "_s) + *change.plugin, change);
     } else if (event.kind == ConfigChange && !facts.contains(u"file")) { // an edited file need not be in force
         for (const QJsonValue key : facts[u"keys"].toArray({u""_s})) {
-            QJsonObject change{{u"setting"_s, key}};
-            change.insert(u"from", facts[u"values"][key.toString()][0]);
-            change.insert(u"to", facts[u"values"][key.toString()][1]);
-            add(event, key.toString(), change);
+            const QJsonValue values = facts[u"values"][key.toString()];
+            add(event, key.toString(), {.setting = key.toString(), .from = textIn(values[0]), .to = textIn(values[1])});
         }
     }
     // A new hash means a hidden setting only if no other change accounts for it.
     qint64 namedAt = 0;
     for (const Suspect &each : m_suspects)
-        namedAt = each.subject.isEmpty() || each.change.contains(u"restart") ? namedAt : std::max(namedAt, each.lastAt);
+        namedAt = each.subject.isEmpty() || each.change.restarted ? namedAt : std::max(namedAt, each.lastAt);
     std::erase_if(m_suspects, [namedAt](const Suspect &each) {
         return each.subject.isEmpty() && !each.wasBlamed && std::abs(each.at - namedAt) < MinuteMs;
     });
@@ -135,8 +136,8 @@ void ChangeSuspects::add(const HistoryEvent &event)
 /// Settings and plugins are shared. A restart or a version does not explain why other nodes fail just as much.
 bool ChangeSuspects::isOnNodesOf(const Suspect &suspect, const ClusterState &state, const Problem &problem) const
 {
-    const bool isRestart = suspect.change.contains(u"restart");
-    if (!isRestart && !suspect.change.contains(u"version"))
+    const bool isRestart = bool(suspect.change.restarted);
+    if (!isRestart && !suspect.change.isOfVersion)
         return true;
     const auto isOwn = [&](TargetId id) { return suspect.nodes.contains(state.target(id).settings.seriesName()); };
     const auto hasRestarted = [&](TargetId id) {
@@ -145,7 +146,7 @@ bool ChangeSuspects::isOnNodesOf(const Suspect &suspect, const ClusterState &sta
         if (!restarts.empty() && restarts.back().at - restarts.back().after > std::chrono::seconds(90))
             return false;
         return std::ranges::any_of(m_suspects, [&](const Suspect &each) {
-            return each.change[u"restart"] == state.target(id).settings.seriesName() &&
+            return each.change.restarted == state.target(id).settings.seriesName() &&
                    std::abs(each.at - suspect.at) < 10 * MinuteMs;
         });
     };
@@ -154,20 +155,19 @@ bool ChangeSuspects::isOnNodesOf(const Suspect &suspect, const ClusterState &sta
            (isRestart ? std::ranges::all_of(nodes, hasRestarted) : std::ranges::all_of(nodes, isOwn));
 }
 
-QJsonObject ChangeSuspects::blame(const ClusterState &state, const Problem &problem, const QJsonObject &before)
+CopyOnWrite<SuspectedChange> ChangeSuspects::blame(const ClusterState &state, const Problem &problem,
+                                                   const SuspectedChange &before)
 {
     if (m_suspects.empty() || problem.severity < Severity::Warning)
         return {};
-    const auto timeOf = [](const Suspect &each) {
-        return QDateTime::fromMSecsSinceEpoch(each.at, Utc).toString(Qt::ISODateWithMs);
-    };
+    const auto timeOf = [](const Suspect &each) { return QDateTime::fromMSecsSinceEpoch(each.at, Utc); };
     const Onset onset(state, problem);
     std::optional<ChangeReach> reach;
     std::multimap<ChangeReach::Fit, Suspect *> fitting;
     for (Suspect &each : m_suspects) {
-        const bool isKept = each.wasBlamed && before[u"at"] == timeOf(each);
+        const bool isKept = each.wasBlamed && before.at == timeOf(each);
         // Settings are read now and then, so it was replaced before that was seen.
-        const bool isRefuted = each.replacedAt > 0 && !each.change.contains(u"restart") &&
+        const bool isRefuted = each.replacedAt > 0 && !each.change.restarted &&
                                (onset.failedAt > each.replacedAt + 4 * onset.round ||
                                 onset.began > each.replacedAt + (isKept ? onset.round : -onset.round));
         const auto isTimely = [&](ChangeReach::Fit fit) { return isKept || onset.follows(each, fit); };
@@ -185,18 +185,18 @@ QJsonObject ChangeSuspects::blame(const ClusterState &state, const Problem &prob
     best.wasBlamed = true;
     for (Suspect &each : m_suspects)
         each.wasSuspected = each.wasSuspected || each.at == best.at;
-    QJsonObject change = best.change;
-    change.insert(u"at", timeOf(best));
+    SuspectedChange change = best.change;
+    change.at = timeOf(best);
     QStringList others;
     for (const auto &[fit, each] : fitting) {
         each->wasSuspected = true;
-        others.prepend(each->change.value(u"setting").toString(each->change.value(u"plugin").toString()));
+        others.prepend(each->change.setting.valueOr(*each->change.plugin));
     }
     others.removeDuplicates();
     others.removeFirst();
     others.removeAll(QString());
     if (!others.isEmpty())
-        change.insert(u"others", QJsonArray::fromStringList(others));
+        change.others = others;
     return change;
 }
 

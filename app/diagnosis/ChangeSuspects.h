@@ -11,15 +11,16 @@ class ChangeSuspects
 {
 public:
     void add(const HistoryEvent &event);
-    /// As under ChangeKey; empty if none fits. `before` is the last result for this problem.
-    QJsonObject blame(const ClusterState &state, const Problem &problem, const QJsonObject &before);
+    /// Null if none fits. `before` is the last result for this problem.
+    CopyOnWrite<SuspectedChange> blame(const ClusterState &state, const Problem &problem,
+                                       const SuspectedChange &before);
 
 private:
     /// One setting, plugin or version on all nodes that got it, or one restart.
     struct Suspect
     {
         QString subject;
-        QJsonObject change;
+        SuspectedChange change;
         QStringList nodes;
         qint64 at = 0, notBefore = 0;
         qint64 lastAt = 0;     ///< when the last node got it, or restarted with it
@@ -30,7 +31,7 @@ private:
     };
     struct Onset;
 
-    void add(const HistoryEvent &event, const QString &subject, const QJsonObject &change);
+    void add(const HistoryEvent &event, const QString &subject, const SuspectedChange &change);
     bool isOnNodesOf(const Suspect &suspect, const ClusterState &state, const Problem &problem) const;
 
     std::vector<Suspect> m_suspects; ///< oldest first

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ChangeWording.h"
 #include "base/Utc.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/ChangePhrases.h"
 #include "health/wording/Phrases.h"
 #include <algorithm>
@@ -64,7 +65,7 @@ QString undatedText(const HistoryEvent &event, const QString &targets, const Phr
         change = {{u"setting"_s, key}, {u"from"_s, values[0]}, {u"to"_s, values[1]}};
     if (change.contains(u"setting") || change.contains(u"enabled"))
         return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
-                           {{"clause", targets}, {"why", changeClause(phrases, change)}});
+                           {{"clause", targets}, {"why", changeClause(phrases, *suspectedChangeFrom(change))}});
     const auto fact = [&event](const char *key) {
         return Argument{key, Wording::plain(event.facts.value(QLatin1StringView(key)).toString(), 80)};
     };
@@ -96,7 +97,7 @@ QString incidentReason(const HistoryEvent &event, const Wording &wording)
     Finding finding;
     finding.code = *known;
     finding.severity = severityFromName(event.facts[u"severity"].toString()).value_or(Severity::Warning);
-    finding.evidence = event.facts[u"evidence"].toObject();
+    finding.evidence = evidenceFrom(event.facts[u"evidence"].toObject());
     return wording.shortReason(finding);
 }
 

@@ -11,6 +11,7 @@ struct ChangeLine
 {
     QDateTime at;
     QString text;
+    bool operator==(const ChangeLine &) const = default;
 };
 
 /// `targets` names where it happened, and must be safe to display. Empty for events that are no change of the cluster.

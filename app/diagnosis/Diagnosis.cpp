@@ -48,22 +48,25 @@ QString faultOf(const Finding &finding)
 {
     QString fault = codeName(finding.code);
     if (familyOf(finding.code) == Family::Delivery ||
-        (finding.code == Code::DatabaseConnections && finding.evidence.contains(u"name")))
+        (finding.code == Code::DatabaseConnections && finding.evidence->subject.name))
         return fault;
     // Activities that suffer at once have one cause, unless they point to different parts or share none.
     if (isOfActivity(finding.code)) {
         const PartKind *part = PartSubject::of(finding).type;
-        return fault + (part ? part->kind : finding.evidence[u"needs"][0].toString());
+        return fault + (part ? part->kind : finding.evidence->users.needs->value(0));
     }
     if (finding.code == Code::ContainerFailing)
-        return fault + finding.evidence[u"container"].toString();
+        return fault + *finding.evidence->container;
     // One listener may have several ports, and the message names it.
-    if (finding.evidence.value("component"_L1).toString().startsWith("port"_L1))
-        return fault + finding.evidence.value("message"_L1).toString();
-    for (const QLatin1StringView key :
-         {"component"_L1, "plugin"_L1, "setting"_L1, "name"_L1, "kind"_L1, "type"_L1, "logged"_L1})
-        fault += u'|' + finding.evidence.value(key).toString();
-    return fault;
+    if (finding.evidence->subject.component->startsWith("port"_L1))
+        return fault + *finding.evidence->said.message;
+    // Pagers know a problem by a hash of this, so its form must stay.
+    const Evidence &evidence = *finding.evidence;
+    const Evidence::Subject &subject = evidence.subject;
+    return QStringList{
+        fault, *subject.component,   *subject.plugin, *subject.setting, *subject.name, *evidence.answer.kind,
+        {},    *evidence.said.logged}
+        .join(u'|');
 }
 
 /// For each root, its fault and the wave in which it came: an outage that takes one node after another is one wave.
@@ -94,16 +97,15 @@ std::vector<QString> wavesOf(const ClusterFile &file, const std::vector<Finding>
 bool belongsTo(const Finding &finding, const Problem &problem)
 {
     const Finding &cause = problem.cause();
-    const QJsonValue ours = finding.evidence.value("log"_L1)["code"_L1];
-    const QJsonValue theirs = cause.evidence.value("log"_L1)["code"_L1];
-    return (ours.isUndefined() || theirs.isUndefined() || ours == theirs) && isOver(finding) == isOver(cause) &&
+    const std::optional<Code> ours = finding.evidence->loggedCode(), theirs = cause.evidence->loggedCode();
+    return (!ours || !theirs || ours == theirs) && isOver(finding) == isOver(cause) &&
            isStarved(finding) == isStarved(cause);
 }
 
 void addRoot(Problem &problem, const Finding &root)
 {
     problem.roots.push_back(root);
-    const auto weight = [](const Finding &each) { return std::pair(each.severity, each.evidence.contains("log"_L1)); };
+    const auto weight = [](const Finding &each) { return std::pair(each.severity, bool(each.evidence->log)); };
     if (weight(root) > weight(problem.cause()))
         std::swap(problem.roots.front(), problem.roots.back());
 }
@@ -117,7 +119,7 @@ void complete(const ClusterFile &file, Problem &problem)
     for (const Finding &root : problem.roots)
         std::ranges::copy(blamedFor(file, root), std::back_inserter(problem.blamed));
     // If two nodes have lost each other and nobody else has, either may be at fault.
-    const bool isOneLink = isAccusation(cause) && cause.evidence.value("by"_L1).toArray().size() == 1;
+    const bool isOneLink = isAccusation(cause) && cause.evidence->links.reportedBy->size() == 1;
     for (const auto *findings : {&problem.roots, &problem.effects}) {
         for (const Finding &finding : *findings) {
             problem.severity = std::max(problem.severity, finding.severity);
@@ -155,8 +157,8 @@ Diagnosis worstFirst(Diagnosis unsorted)
         const Rank rank = entryOf(problem.cause().code).rank;
         const bool isDisagreement = rank >= Rank::Version && rank <= Rank::Split;
         return std::tuple(-int(problem.severity), isOver(problem.cause()),
-                          int(problem.cause().evidence[u"quietMs"].toDouble() / 86'400'000), !isFelt,
-                          !problem.cause().evidence.contains("dependency"_L1), isDisagreement ? Rank::Version : rank,
+                          *problem.cause().evidence->logged.quietMs / 86'400'000, !isFelt,
+                          !problem.cause().evidence->logged.isAwaited, isDisagreement ? Rank::Version : rank,
                           isDisagreement ? -std::ssize(problem.affected()) : 0, rank);
     });
     Diagnosis sorted;

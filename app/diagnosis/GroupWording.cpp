@@ -23,20 +23,15 @@ bool isWordedAlike(const Finding &a, const Finding &b)
 /// Narrows the group's endpoints to those that the finding has too. False, and no change, if there are none.
 bool keepCommonEndpoints(FindingGroup &group, const Finding &finding)
 {
-    QJsonObject evidence = group.finding.evidence;
-    for (const QLatin1StringView key : {"endpoints"_L1, "probes"_L1}) {
-        const QJsonArray ours = evidence.value(key).toArray();
-        const QJsonArray theirs = finding.evidence.value(key).toArray();
-        QJsonArray common;
-        for (const auto each : ours) {
-            if (theirs.contains(each))
-                common.append(each);
-        }
+    Evidence::Answer ours = group.finding.evidence->answer;
+    for (const auto list : {&Evidence::Answer::endpoints, &Evidence::Answer::probes}) {
+        QStringList common = *(ours.*list);
+        common.removeIf([&](const QString &each) { return !(finding.evidence->answer.*list)->contains(each); });
         if (common.isEmpty())
             return false;
-        evidence.insert(key, common);
+        ours.*list = common;
     }
-    group.finding.evidence = evidence;
+    group.finding.evidence.edit().answer = ours;
     return true;
 }
 
@@ -55,10 +50,9 @@ QString likenessOf(const Phrases &phrases, const Finding &finding)
 void joinGroup(FindingGroup &group, const Finding &finding)
 {
     group.targets.insert(group.targets.end(), finding.targets.begin(), finding.targets.end());
-    if (finding.evidence.contains("log"_L1) && !group.finding.evidence.contains("log"_L1))
-        group.finding.evidence.insert("log"_L1, finding.evidence.value("log"_L1));
-    if (finding.code == Code::AnswerSlow &&
-        finding.evidence.value("ms"_L1).toDouble() > group.finding.evidence.value("ms"_L1).toDouble())
+    if (finding.evidence->log && !group.finding.evidence->log)
+        group.finding.evidence.edit().log = finding.evidence->log;
+    if (finding.code == Code::AnswerSlow && *finding.evidence->figures.ms > *group.finding.evidence->figures.ms)
         group.finding = finding; // the slowest represents the group
     if (finding.code == Code::NodeGoroutinesOverThreshold)
         group.finding.evidence = {};
@@ -82,10 +76,10 @@ std::vector<FindingGroup> groupedByWording(const Phrases &phrases, const std::ve
         last = &finding;
         // Nodes are asked at different times, so the same fault may have shown on more endpoints of one of them.
         QString likeness;
-        if (finding.evidence.contains("endpoints"_L1) && finding.evidence.contains("probes"_L1)) {
+        if (finding.evidence->answer.endpoints && finding.evidence->answer.probes) {
             Finding bare = finding;
-            bare.evidence.insert("endpoints"_L1, QJsonArray{u"*"_s});
-            bare.evidence.remove("probes"_L1);
+            bare.evidence.edit().answer.endpoints = QStringList{u"*"_s};
+            bare.evidence.edit().answer.probes = {};
             likeness = u'*' + likenessOf(phrases, bare);
         }
         const auto like = known.find(likeness);

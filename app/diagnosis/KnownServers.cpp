@@ -3,6 +3,7 @@
 #include "diagnosis/KnownServers.h"
 
 #include "base/MattermostSettings.h"
+#include "health/state/EvidenceJson.h"
 #include "redaction/ServerNames.h"
 
 #include <QJsonArray>
@@ -61,18 +62,19 @@ QStringList knownServers(const ClusterState &state)
     texts.removeDuplicates();
     names << addressesOfServers(QJsonArray::fromStringList(texts));
     for (const Finding &finding : state.findings)
-        names << knownServers(finding.code, finding.evidence);
+        names << knownServers(finding.code, *finding.evidence);
     names.removeDuplicates();
     names.removeAll(QString());
     return names;
 }
 
-QStringList knownServers(Code code, const QJsonObject &evidence)
+QStringList knownServers(Code code, const Evidence &evidence)
 {
     const Family family = codeFamilies[std::size_t(code)];
     const bool isOfServers = family == Family::Membership || family == Family::Gossip || family == Family::Proxy ||
                              family == Family::Certificates || family == Family::Consistency;
-    return isOfServers ? addressesOfServers(evidence) : serverAddressesIn(evidence);
+    const QJsonObject reported = evidenceJson(evidence);
+    return isOfServers ? addressesOfServers(reported) : serverAddressesIn(reported);
 }
 
 } // namespace rollcall

@@ -11,6 +11,6 @@ namespace rollcall {
 /// Those of the cluster file, and all that its servers report of each other.
 QStringList knownServers(const ClusterState &state);
 /// The addresses in a finding's evidence that are a server's.
-QStringList knownServers(Code code, const QJsonObject &evidence);
+QStringList knownServers(Code code, const Evidence &evidence);
 
 } // namespace rollcall

@@ -98,13 +98,13 @@ struct ReportedLists
         if (code == Code::NodeUnreachable) {
             down.insert(node);
         } else if (code == Code::ClusterSplit) {
-            for (const auto link : finding.evidence[u"missing"].toArray())
-                note(link[u"from"].toString(), link[u"to"].toString(), Belief::NotSeen);
+            for (const auto &[from, to] : *finding.evidence->links.missing)
+                note(from, to, Belief::NotSeen);
         } else if (code == Code::NodeMissingFromCluster || code == Code::GossipDead || code == Code::GossipSuspect) {
-            for (const auto viewer : finding.evidence[u"by"].toArray())
-                note(viewer.toString(), node, code == Code::GossipSuspect ? Belief::Suspected : Belief::NotSeen);
-            for (const auto viewer : finding.evidence[u"listedBy"].toArray())
-                viewers.insert(viewer.toString());
+            for (const QString &viewer : *finding.evidence->links.reportedBy)
+                note(viewer, node, code == Code::GossipSuspect ? Belief::Suspected : Belief::NotSeen);
+            for (const QString &viewer : *finding.evidence->links.listedBy)
+                viewers.insert(viewer);
         }
     }
 

@@ -62,8 +62,8 @@ double countedFailures(const ClusterState &state)
 bool doHashesDiffer(const ClusterState &state, const Finding &mismatch)
 {
     std::set<QString> hashes;
-    for (const QJsonValue group : mismatch.evidence.value("hashes"_L1).toObject()) {
-        for (const TargetId id : targetsNamed(*state.file, group.toArray())) {
+    for (const QStringList &group : *mismatch.evidence->compared.hashes) {
+        for (const TargetId id : targetsNamed(*state.file, group)) {
             if (const TargetState &node = state.target(id); node.facts.reachability.isLive() && node.configHash)
                 hashes.insert(*node.configHash);
         }

@@ -45,21 +45,21 @@ public:
         const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
         for (const Problem &other : diagnosis->problems) {
             if (other.id != problem.id)
-                m_foreign << ownTopicOf(other) << other.cause().evidence[u"digest"].toString();
+                m_foreign << ownTopicOf(other) << *other.cause().evidence->logged.digest;
         }
         m_foreign.removeAll(m_own);
-        m_foreign.removeAll(cause.evidence[u"digest"].toString());
+        m_foreign.removeAll(*cause.evidence->logged.digest);
         for (const auto *findings : {&problem.roots, &problem.effects}) {
             for (const Finding &each : *findings) {
                 if (familyOf(each.code) != Family::Logs && (findings == &problem.roots || isOfActivity(each.code)))
                     m_span.add(each, state.activities.get(), *state.file, state.at, state.utc);
                 m_failsRequests |=
-                    isOfFailedRequests(each.code) || isFailedRequest(each) || each.evidence.contains(u"status");
+                    isOfFailedRequests(each.code) || isFailedRequest(each) || each.evidence->answer.status;
                 m_isOfLinks |= topicsAccountedForBy(each).contains(LinksTopic) && !isOfActivity(each.code) &&
                                each.code != Code::ErrorsHigh;
             }
         }
-        const QDateTime logged = QDateTime::fromString(cause.evidence[u"first"].toString(), Qt::ISODateWithMs);
+        const QDateTime &logged = *cause.evidence->logged.first;
         m_began = logged.isValid() ? logged.toMSecsSinceEpoch() - 15'000
                                    : problem.since.toMSecsSinceEpoch() - timeToNotice(*state.file, cause.code).count();
         if (!logged.isValid() && isOfActivity(cause.code) && m_span.workedAt != 0)
@@ -106,7 +106,7 @@ private:
     {
         const Finding &cause = problem.cause();
         const QString topic = problem.part                           ? problem.part->kind
-                              : familyOf(cause.code) == Family::Logs ? logTopicOf(cause.code, cause.evidence)
+                              : familyOf(cause.code) == Family::Logs ? logTopicOf(cause.code, *cause.evidence)
                                                                      : QString();
         return topic == RequestsTopic ? QString() : topic;
     }
@@ -119,21 +119,21 @@ private:
             return m_activities.contains(topic);
         const Finding &cause = m_problem.cause();
         return part->isEach || !isOfActivity(cause.code) ||
-               (isSuspectOf(cause, *part) && (part->isOptional || !cause.evidence[u"refused"].toBool()));
+               (isSuspectOf(cause, *part) && (part->isOptional || cause.evidence->users.areRefused != true));
     }
 
     Tie tieOf(const QJsonValue &group) const
     {
-        const QJsonObject &evidence = m_problem.cause().evidence;
+        const Evidence &evidence = *m_problem.cause().evidence;
         const QString topic = group[u"topic"].toString();
         const QString reason = group[u"reason"].toString();
         if (m_foreign.contains(topic) || (topic != m_own && m_foreign.contains(reason)))
             return Tie::None;
         // One plugin does not speak for another.
         const bool isEach = m_problem.part && m_problem.part->isEach;
-        if ((topic == m_own && (!isEach || group[u"logged"].toString().contains(evidence[u"plugin"].toString()))) ||
-            (topic == RequestsTopic && evidence[u"digest"] == reason) ||
-            evidence[u"log"][u"logged"] == group[u"logged"])
+        if ((topic == m_own && (!isEach || group[u"logged"].toString().contains(*evidence.subject.plugin))) ||
+            (topic == RequestsTopic && evidence.logged.digest == reason) ||
+            evidence.log->evidence->said.logged == group[u"logged"].toString())
             return Tie::Subject;
         if (m_problem.part ? m_problem.part->isBackground : !m_own.isEmpty())
             return Tie::None;
@@ -143,15 +143,14 @@ private:
             return Tie::None;
         const QString activity = group[u"activity"].toString();
         const bool isOfItsRequests = activity.isEmpty() || m_activities.isEmpty()
-                                         ? m_failsRequests && !m_problem.cause().evidence[u"refused"].toBool()
+                                         ? m_failsRequests && m_problem.cause().evidence->users.areRefused != true
                                          : m_activities.contains(activity);
         return group[u"failed"].toBool() && isOfItsRequests ? Tie::Subject : Tie::Time;
     }
 
     bool isCurrent(const Group &group) const
     {
-        const QDateTime ofCause =
-            QDateTime::fromString(m_problem.cause().evidence[u"log"][u"first"].toString(), Qt::ISODateWithMs);
+        const QDateTime &ofCause = *m_problem.cause().evidence->log->evidence->logged.first;
         const bool isReplaced = (ofCause.isValid() && ofCause.toMSecsSinceEpoch() > group.last + 15'000) ||
                                 std::ranges::any_of(m_groups, [&group](const auto &other) {
                                     return other.second.tie == Tie::Subject && other.second.moments >= 3 &&
@@ -271,9 +270,8 @@ std::vector<ServerQuote> quotesOf(const ClusterState &state, const Problem &prob
     std::vector<ServerQuote> quotes;
     if (mayShowInLogs(cause) || std::ranges::any_of(problem.effects, mayShowInLogs))
         quotes = QuoteChooser(state, problem).choose();
-    if (const QJsonObject log = cause.evidence[u"log"].toObject(cause.evidence); quotes.empty())
-        quotes.push_back({plainText(log[u"logged"].toString(), 1000), log[u"count"].toInteger(1),
-                          QDateTime::fromString(log[u"first"].toString(), Qt::ISODateWithMs)});
+    if (const Evidence &log = cause.evidence->log ? *cause.evidence->log->evidence : *cause.evidence; quotes.empty())
+        quotes.push_back({plainText(*log.said.logged, 1000), log.count.valueOr(1), *log.logged.first});
     if (const std::optional<ServerQuote> refusal = refusalOfCanary(state, problem)) {
         quotes.resize(std::min(quotes.size(), ServerQuote::Most - 1));
         quotes.push_back(*refusal);

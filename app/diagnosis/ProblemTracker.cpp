@@ -30,7 +30,7 @@ QStringList marksOf(const ClusterFile &file, const Problem &problem, Mark kind)
     };
     const auto addAll = [&](std::span<const Finding> findings) {
         for (const Finding &finding : findings.first(std::min(findings.size(), Most))) {
-            const QString what = codeName(finding.code) + subjectOf(finding);
+            const QString what = codeName(finding.code) + finding.evidence->subject.text();
             if (finding.targets.empty() || isShared(finding.code) || finding.code == Code::DatabaseBlocked)
                 marks.append(what);
             else
@@ -137,9 +137,9 @@ void ProblemTracker::follow(ClusterState &state)
         ids.insert(problem.id);
         if (!before[i] || problem.since.msecsTo(state.utc) < LateNews.count())
             problem.changes = changesBefore(problem, *state.file);
-        const QJsonObject blamed = before[i] ? before[i]->cause().evidence[ChangeKey].toObject() : QJsonObject();
-        if (const QJsonObject change = m_suspects.blame(state, problem, blamed); !change.isEmpty())
-            problem.roots.front().evidence.insert(ChangeKey, change);
+        const SuspectedChange blamed = before[i] ? *before[i]->cause().evidence->change : SuspectedChange();
+        if (const auto change = m_suspects.blame(state, problem, blamed))
+            problem.roots.front().evidence.edit().change = change;
     }
     m_last = diagnosis;
     m_file = state.file;

@@ -39,7 +39,7 @@ std::vector<FindingGroup> groupsAmong(const Phrases &phrases, const std::vector<
 /// Without the cause in its log, which the checks give.
 QStringList ownClauses(const Phrases &phrases, FindingGroup group, bool isShort = false)
 {
-    group.finding.evidence.remove("log"_L1);
+    group.finding.evidence.edit().log = {};
     FindingText text(phrases, group.finding, group.targets, group.targets.size() > 3 ? 2 : 3);
     if (isShort)
         text.shorten();
@@ -49,12 +49,12 @@ QStringList ownClauses(const Phrases &phrases, FindingGroup group, bool isShort 
 /// The cause, if the log of the one node to blame names it.
 std::optional<Finding> leadingLog(const ClusterFile &file, const Problem &problem)
 {
-    const std::optional<Finding> logged = loggedCause(file, problem.cause().evidence);
+    const std::optional<Finding> logged = loggedCause(file, *problem.cause().evidence);
     const bool isTelling = logged && (logged->targets == problem.blamed || file.isProxy(logged->targets.front())) &&
                            (logged->code != Code::LogRepeatedError || problem.part) &&
-                           (logged->code != Code::LogKnownError || logged->evidence.contains(u"listensOn")) &&
+                           (logged->code != Code::LogKnownError || logged->evidence->host.listensOn) &&
                            !isOver(*logged);
-    return isTelling && !problem.cause().evidence.contains("hostCause"_L1) ? logged : std::nullopt;
+    return isTelling && !problem.cause().evidence->host.cause ? logged : std::nullopt;
 }
 
 /// What the roots say, the cause first.
@@ -69,7 +69,7 @@ QStringList rootClauses(const Phrases &phrases, const Problem &problem, bool isS
         clauses = ownClauses(phrases, {*logged, logged->targets}, isShort);
         // The log is about the past, but what matters most is that the node is still away.
         if (logged->code == Code::LogEndedSuddenly && problem.cause().code == Code::NodeUnreachable &&
-            !logged->evidence.contains(u"program") && !logged->evidence.contains(u"programs"))
+            !logged->evidence->logged.program && !logged->evidence->logged.programs)
             clauses.first() = FindingText(phrases, *logged, logged->targets)
                                   .say({QT_TRANSLATE_NOOP("Wording", "{nodes} is down: it crashed or was killed")});
     }
@@ -98,7 +98,7 @@ QStringList effectClauses(const Phrases &phrases, const Problem &problem)
     QStringList clauses;
     std::optional<Code> last;
     for (FindingGroup &group : groupsAmong(phrases, problem.effects, isNews)) {
-        group.finding.evidence.remove(u"timeIn"); // the cause says more
+        group.finding.evidence.edit().users.timeIn = {}; // the cause says more
         if (clauses.size() < MostDetails &&
             (std::exchange(last, group.finding.code) != group.finding.code || isOfActivity(group.finding.code)))
             clauses += ownClauses(phrases, group).constFirst();
@@ -121,7 +121,7 @@ QString headlineWithLoss(const Phrases &phrases, const Problem &problem, qsizety
     const bool isOnlySymptom = isOfActivity(cause.code) || cause.code == Code::ErrorsHigh;
     QStringList whys{rootClauses(phrases, problem).value(0), rootClauses(phrases, problem, true).value(0)};
     if (isOnlySymptom && whys.front() == ownClauses(phrases, {cause, cause.targets}).front()) {
-        if (!problem.part || cause.evidence.contains(u"part")) {
+        if (!problem.part || cause.evidence->part.kind) {
             const QString whole = ownClauses(phrases, {*loss, loss->targets}).front();
             return asHeadline(
                 phrases.sentence(
@@ -132,7 +132,7 @@ QString headlineWithLoss(const Phrases &phrases, const Problem &problem, qsizety
     }
     if (problem.part && problem.blamed.empty()) {
         Finding nameless = cause;
-        nameless.evidence.insert(u"partAddress", QString());
+        nameless.evidence.edit().part.address = QString();
         whys << partCause(phrases, nameless);
     }
     const QString lost = problem.part && !problem.part->lost.isEmpty() ? phrases.text({problem.part->lost.constData()})
@@ -211,13 +211,13 @@ static QString headlineOfFault(const ClusterFile &file, const Problem &problem, 
 QString headlineOf(const ClusterFile &file, const Problem &problem, const Wording &wording)
 {
     QString fault = headlineOfFault(file, problem, wording);
-    const QJsonObject change = problem.cause().evidence[ChangeKey].toObject();
-    if (change.isEmpty())
+    const auto &change = problem.cause().evidence->change;
+    if (!change)
         return fault;
     static const QRegularExpression reason(u" \\(|: |（|："_s);
     const Phrases phrases(wording.language(), &file);
-    const Activity *activity = activityNamed(
-        problem.activities().value(0, logFeature(problem.cause().evidence[u"feature"].toString()).activity));
+    const Activity *activity =
+        activityNamed(problem.activities().value(0, logFeature(*problem.cause().evidence->logged.feature).activity));
     const QString brief = activity && !activity->failing.isEmpty() && !problem.find(Code::ActivitySlow)
                               ? phrases.text({activity->partly.constData()})
                               : wording.shortReason(problem.cause());
@@ -225,7 +225,7 @@ QString headlineOf(const ClusterFile &file, const Problem &problem, const Wordin
         fault.endsWith(wording.shortReason(problem.cause())) ? fault : fault.left(fault.indexOf(reason));
     for (const QString &what : {fault, start, asHeadline(phrases.sentence({brief}))}) {
         for (const ChangeDetail detail : {ChangeDetail::Name, ChangeDetail::ShortName}) {
-            if (QString both = blamedOnChange(phrases, what, change, detail); both.size() <= longestHeadline(wording))
+            if (QString both = blamedOnChange(phrases, what, *change, detail); both.size() <= longestHeadline(wording))
                 return both;
         }
     }
@@ -246,9 +246,9 @@ ProblemStory storyOf(const ClusterState &state, const Problem &problem, const Wo
     const Phrases phrases(wording.language(), state.file.get());
     const QStringList clauses = rootClauses(phrases, problem);
     QStringList lead{clauses.value(0)};
-    if (const QJsonValue change = problem.cause().evidence[ChangeKey]; change.isObject())
-        lead += likelyCauseClause(phrases, change.toObject());
-    if (problem.cause().evidence.contains("stalled"_L1))
+    if (const auto &change = problem.cause().evidence->change)
+        lead += likelyCauseClause(phrases, *change);
+    if (problem.cause().evidence->work.isStalled)
         lead += phrases.text(wordsFor(state.plannedWork).stalled);
     ProblemStory story;
     story.sentence = phrases.sentence(lead);

@@ -3,6 +3,7 @@
 #include "diagnosis/Report.h"
 
 #include "diagnosis/Causes.h"
+#include "diagnosis/ProblemSummary.h"
 #include "diagnosis/ReportParts.h"
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/VerdictWording.h"
@@ -10,6 +11,7 @@
 #include "health/parts/PartStates.h"
 #include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
+#include "health/state/EvidenceJson.h"
 #include "health/state/Workload.h"
 #include "health/wording/CauseWording.h"
 #include "health/wording/ChangePhrases.h"
@@ -154,23 +156,6 @@ QJsonArray databaseNames(const ClusterFile &file, const std::vector<TargetId> &t
     return servers;
 }
 
-constexpr std::array ResultNames{"found"_L1, "ruled-out"_L1, "unknown"_L1};
-
-QJsonArray stepsJson(const std::vector<Step> &steps)
-{
-    const auto orNull = [](const QString &value) { return value.isEmpty() ? QJsonValue() : QJsonValue(value); };
-    QJsonArray result;
-    for (const Step &step : steps) {
-        const QString text = step.results.isEmpty() ? step.text : QString(step.text + u' ' + step.results);
-        result.append(QJsonObject{{u"text"_s, text},
-                                  {u"results"_s, orNull(step.results)},
-                                  {u"command"_s, orNull(step.command)},
-                                  {u"host"_s, orNull(step.host)},
-                                  {u"source"_s, orNull(step.source)}});
-    }
-    return result;
-}
-
 } // namespace
 
 QJsonObject toJson(const ClusterFile &file, const Finding &finding, std::optional<Code> cause)
@@ -179,9 +164,9 @@ QJsonObject toJson(const ClusterFile &file, const Finding &finding, std::optiona
                      {u"severity"_s, severityName(finding.severity)},
                      {u"nodes"_s, names(file, finding.targets)},
                      {u"message"_s, Wording().message(file, finding)},
-                     {u"evidence"_s, finding.evidence},
+                     {u"evidence"_s, evidenceJson(*finding.evidence)},
                      {u"since"_s, time(finding.since)},
-                     {u"advice"_s, stepsJson(Wording().advice(file, finding))}};
+                     {u"advice"_s, toJson(Wording().advice(file, finding))}};
     const QJsonArray servers = databaseNames(file, finding.targets);
     if (std::ranges::count(finding.targets, file.workloadId()) > 0)
         json.insert(u"kubernetes"_s, true);
@@ -191,7 +176,7 @@ QJsonObject toJson(const ClusterFile &file, const Finding &finding, std::optiona
         json.insert(u"planned"_s, true);
     if (cause)
         json.insert(u"causedBy"_s, codeName(*cause));
-    if (const std::optional<Finding> logged = loggedCause(file, finding.evidence))
+    if (const std::optional<Finding> logged = loggedCause(file, *finding.evidence))
         json.insert(u"cause"_s, QJsonObject{{u"text"_s, Wording().message(file, *logged)},
                                             {u"node"_s, file.targetName(logged->targets.front())},
                                             {u"at"_s, time(logged->since)}});
@@ -235,68 +220,15 @@ QJsonArray deliveries(const ClusterState &state)
 
 } // namespace
 
-QJsonObject toJson(const ClusterFile &file, const Problem &problem, const ProblemStory &story)
-{
-    QJsonArray checks;
-    for (const ProblemCheck &check : story.evidence)
-        checks.append(QJsonObject{{u"text"_s, check.text}, {u"result"_s, ResultNames[std::size_t(check.result)]}});
-    QJsonArray changes;
-    for (const ChangeLine &change : story.changes)
-        changes.append(QJsonObject{{u"at"_s, time(change.at)}, {u"text"_s, change.text}});
-    const QJsonValue change = problem.cause().evidence[ChangeKey];
-    return {{u"id"_s, problem.id},
-            {u"headline"_s, story.headline},
-            {u"severity"_s, severityName(problem.severity)},
-            {u"code"_s, codeName(problem.cause().code)},
-            {u"nodes"_s, names(file, problem.blamed)},
-            {u"databases"_s, databaseNames(file, problem.blamed)},
-            {u"parts"_s, problem.part ? QJsonArray{problem.part->kind} : QJsonArray()},
-            {u"activities"_s, QJsonArray::fromStringList(problem.activities())},
-            {u"since"_s, time(problem.since)},
-            {u"findings"_s, QJsonArray::fromStringList(problem.codes())},
-            {u"quotes"_s, toJson(story.quotes)},
-            {u"checks"_s, checks},
-            {u"changes"_s, changes},
-            {u"likelyChange"_s, change.isObject() ? change : QJsonValue()},
-            {u"advice"_s, stepsJson(story.advice)}};
-}
-
-ProblemStory storyFrom(const QJsonObject &problem)
-{
-    const auto textOf = [](const QJsonValue &value) { return Wording::plain(value.toString(), 2000); };
-    ProblemStory story;
-    story.headline = story.sentence = textOf(problem["headline"_L1]);
-    story.quotes = quotesFrom(problem["quotes"_L1]);
-    for (const QJsonValue check : problem["checks"_L1].toArray()) {
-        const auto *const result = std::find(ResultNames.begin(), ResultNames.end() - 1, check["result"_L1].toString());
-        story.evidence.push_back({ProblemCheck::Result(result - ResultNames.begin()), textOf(check["text"_L1])});
-    }
-    for (const QJsonValue change : problem["changes"_L1].toArray())
-        story.changes.push_back(
-            {QDateTime::fromString(change["at"_L1].toString(), Qt::ISODateWithMs), textOf(change["text"_L1])});
-    for (const QJsonValue step : problem["advice"_L1].toArray()) {
-        const QString text = textOf(step["text"_L1]); // ends with the results
-        const QString results = text.endsWith(textOf(step["results"_L1])) ? textOf(step["results"_L1]) : QString();
-        QStringList command = step["command"_L1].toString().split(u'\n');
-        for (QString &line : command)
-            line = Wording::plain(line, 2000);
-        story.advice.push_back({text.chopped(results.size()).trimmed(), results, command.join(u'\n'),
-                                textOf(step["host"_L1]), textOf(step["source"_L1])});
-    }
-    const std::optional<Code> code = codeFromName(problem["code"_L1].toString());
-    story.needsChange = code && familyOf(*code) == Family::Consistency;
-    return story;
-}
-
 void addDiagnosis(QJsonObject &report, const ClusterState &state)
 {
     const ClusterState &stable = stableOf(state);
     const DiagnosisPtr diagnosis = diagnosisOf(stable);
     QJsonArray problems;
     for (const Problem &problem : diagnosis->problems) {
-        QJsonObject json = toJson(*stable.file, problem, storyOf(stable, problem));
-        json.insert(u"impact"_s, toJson(userImpactOf(stable, problem)));
-        problems.append(json);
+        ProblemSummary summary = ProblemSummary::of(*stable.file, problem, storyOf(stable, problem));
+        summary.setImpact(userImpactOf(stable, problem));
+        problems.append(toJson(summary));
     }
     report.insert(u"headline"_s, headlineOf(stable));
     report.insert(u"impact"_s, toJson(userImpactOf(stable)));

@@ -13,10 +13,6 @@ namespace rollcall {
 QJsonObject toReport(const ClusterState &state);
 /// A finding as it appears in reports and in the output of `watch --json`. `cause`: what it follows from.
 QJsonObject toJson(const ClusterFile &file, const Finding &finding, std::optional<Code> cause = {});
-/// An entry of `problems`.
-QJsonObject toJson(const ClusterFile &file, const Problem &problem, const ProblemStory &story);
-/// Reads one back, from any source.
-ProblemStory storyFrom(const QJsonObject &problem);
 /// Adds `headline`, `impact` and `problems` of the stable state.
 void addDiagnosis(QJsonObject &report, const ClusterState &state);
 /// Exit status as for monitoring plugins: 0 ok, 1 warning, 2 critical, 3 unknown.

@@ -11,7 +11,7 @@ QJsonArray reportedParts(const ClusterFile &file, const Finding &finding)
     if (finding.code != Code::LogStartFailed && finding.code != Code::LogCrashed)
         return {};
     QJsonArray parts;
-    const auto add = [&](Code code, Severity severity, const QJsonObject &evidence, std::optional<Code> cause) {
+    const auto add = [&](Code code, Severity severity, const EvidencePtr &evidence, std::optional<Code> cause) {
         Finding part = finding;
         part.code = code;
         part.severity = severity;
@@ -20,11 +20,11 @@ QJsonArray reportedParts(const ClusterFile &file, const Finding &finding)
         json.insert(u"partOf"_s, codeName(finding.code));
         parts.append(json);
     };
-    QJsonObject evidence = finding.evidence;
-    const QJsonObject restarts = evidence.take(u"restarts").toObject();
-    if (const std::optional<Code> reason = codeFromName(evidence.take(u"reasonCode").toString()))
+    EvidencePtr evidence = finding.evidence;
+    const EvidencePtr restarts = std::exchange(evidence.edit().logged.restarts, {});
+    if (const Stated<Code> reason = std::exchange(evidence.edit().logged.reasonCode, {}))
         add(*reason, std::min(finding.severity, defaultSeverity(*reason)), evidence, {});
-    if (!restarts.isEmpty())
+    if (restarts)
         add(Code::LogRestartLoop, std::min(finding.severity, Severity::Warning), restarts, finding.code);
     return parts;
 }

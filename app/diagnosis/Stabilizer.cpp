@@ -56,18 +56,18 @@ bool isFickle(Code code)
 bool isSameFault(const Finding &a, const Finding &b)
 {
     if (a.code != b.code || a.severity != b.severity || a.targets != b.targets ||
-        a.evidence[StarvedKey] != b.evidence[StarvedKey])
+        a.evidence->starvedOf != b.evidence->starvedOf)
         return false;
     if (a.code == Code::ProxyError)
-        return a.evidence.value("hanging"_L1) == b.evidence.value("hanging"_L1);
+        return a.evidence->proxy.hanging == b.evidence->proxy.hanging;
     if (a.code == Code::ProxyStranger)
-        return a.evidence.value("version"_L1) == b.evidence.value("version"_L1);
+        return a.evidence->version == b.evidence->version;
     return isOfAnswers(a.code) || a.code == Code::AnswerRateLimited || isSameToPeople(a, b);
 }
 
 bool isHang(const Finding &finding)
 {
-    return finding.code == Code::ComponentFailed && finding.evidence.contains("timeoutMs"_L1);
+    return finding.code == Code::ComponentFailed && finding.evidence->answer.timeoutMs;
 }
 
 /// Whether `next` is how the end of `told` looks until everything has been asked again: a database that answers again
@@ -97,7 +97,7 @@ bool isStillUnwell(const ClusterState &state, const Finding &finding)
 Milliseconds holdOf(const Finding &finding, const ClusterFile &file)
 {
     if (finding.certainty == Finding::Certainty::Confirmed || entryOf(finding.code).hold == Hold::None)
-        return std::chrono::seconds(finding.evidence.value("holdSeconds"_L1).toInt());
+        return std::chrono::seconds(*finding.evidence->proxy.holdSeconds);
     // Several nodes that report the same confirm each other.
     if (finding.code == Code::ComponentFailed && finding.targets.size() > 1)
         return Milliseconds::zero();
@@ -108,8 +108,9 @@ Milliseconds holdOf(const Finding &finding, const ClusterFile &file)
 
 Stabilizer::Track &Stabilizer::trackOf(const Finding &finding, TimePoint now)
 {
-    const bool maySpread = isShared(finding.code) || entryOf(finding.code).scope == Scope::Pair;
-    Key key{finding.code, maySpread ? std::vector<TargetId>{} : finding.targets, subjectOf(finding)};
+    FindingId key = finding.id();
+    if (entryOf(finding.code).scope == Scope::Pair) // it may spread to other links
+        key.targets.clear();
     while (true) {
         auto place = m_tracks.find(key);
         if (place == m_tracks.end())
@@ -190,8 +191,8 @@ bool Stabilizer::mayBegin(const ClusterState &state, const Track &track, const F
         return false;
     // The canary posts on one node in each turn.
     if (track.wasEffect && file.canary &&
-        (finding.code == Code::DeliverySlow || finding.evidence[u"endpoint"].toString().startsWith(u"POST ") ||
-         finding.evidence[u"probes"] == QJsonArray{u"canary.post"_s}) &&
+        (finding.code == Code::DeliverySlow || finding.evidence->answer.endpoint->startsWith(u"POST ") ||
+         finding.evidence->answer.probes == QStringList{u"canary.post"_s}) &&
         state.at - track.since < file.canary->interval * std::min<int>(int(file.nodes.size()) + 1, 10))
         return false;
     const Milliseconds hold =
@@ -242,16 +243,13 @@ void Stabilizer::takeFinding(const ClusterState &state, Track &track, const Find
         return;
     }
     track.hasReturned = track.hasReturned || (track.isOther && !track.other);
-    for (const QLatin1StringView cause : {"log"_L1, "hostCause"_L1}) {
-        if (finding.evidence.contains(cause)) // it needs no second proof
-            track.finding.evidence.insert(cause, finding.evidence.value(cause));
-    }
-    for (const QLatin1StringView detail : {"mayServe"_L1, "listensOn"_L1, "usualPort"_L1}) {
-        if (finding.evidence.contains(u"hostCause"))
-            track.finding.evidence.insert(detail, finding.evidence.value(detail));
-    }
-    if (finding.evidence.contains(u"log") && isFailedRequest(finding) && finding.evidence[u"shared"].toBool())
-        track.finding.evidence.insert(u"shared", true);
+    // A cause needs no second proof.
+    if (finding.evidence->log)
+        track.finding.evidence.edit().log = finding.evidence->log;
+    if (finding.evidence->host.cause)
+        track.finding.evidence.edit().host = finding.evidence->host;
+    if (finding.evidence->log && isFailedRequest(finding) && finding.evidence->isShared == true)
+        track.finding.evidence.edit().isShared = true;
     if (isSameFault(track.finding, finding)) {
         track.finding = finding;
         track.isOther = false;
@@ -303,7 +301,7 @@ void Stabilizer::noteAbsence(const ClusterState &state, Track &track) const
     track.other.reset();
     track.otherSince = state.at;
     track.endsAfter = Milliseconds::zero();
-    if (isFickle(track.finding.code) && !track.finding.evidence.value(u"log")[u"stillTaken"].toBool())
+    if (isFickle(track.finding.code) && !track.finding.evidence->log->evidence->logged.isStillTaken)
         track.endsAfter = secondAttempt(file) + (track.hasReturned ? IntervalsAfterReturn : 0) * file.interval;
     else if (rank >= Rank::Configuration && rank <= Rank::Membership && std::ranges::any_of(state.targets, isListLate))
         track.endsAfter = file.interval + secondAttempt(file); // until the list is read again, and confirmed
@@ -389,7 +387,7 @@ void Stabilizer::follow(const ClusterState &state)
         const auto isEndingCause = [&loss](const auto &each) {
             return each.second.isTold && each.second.isOther && activityExplains(each.second.finding, loss) == true;
         };
-        if (isOfActivity(loss.code) && !m_tracks.contains({loss.code, {}, subjectOf(loss)}) &&
+        if (isOfActivity(loss.code) && !m_tracks.contains({loss.code, {}, loss.evidence->subject.text()}) &&
             std::ranges::any_of(m_tracks, isEndingCause))
             m_effects.push_back(loss);
     }
@@ -491,7 +489,7 @@ void Stabilizer::noticeChange(const ClusterState &state, const ClusterState &sta
                  [&causes](const Finding &finding) { return !causes.cover(finding); });
     const DiagnosisPtr diagnosis = diagnosisOf(stable);
     for (const Problem &problem : diagnosis->problems) {
-        if (problem.cause().evidence.contains(ChangeKey))
+        if (problem.cause().evidence->change)
             findings.push_back(problem.cause());
     }
     std::vector<std::pair<State, std::optional<QString>>> targets;
@@ -586,7 +584,7 @@ void Stabilizer::adopt(const Stabilizer &old, const std::vector<TargetId> &origi
             id.value = int(std::ranges::find(origins, id) - origins.begin());
         return std::ranges::count(targets, TargetId{int(origins.size())}) == 0;
     };
-    for (std::pair<Key, Track> entry : old.m_tracks) {
+    for (std::pair<FindingId, Track> entry : old.m_tracks) {
         auto &[key, track] = entry;
         if (renumber(key.targets) && renumber(track.finding.targets) &&
             (!track.other || renumber(track.other->targets)))

@@ -32,17 +32,6 @@ public:
     void adopt(const Stabilizer &old, const std::vector<TargetId> &origins);
 
 private:
-    /// Identifies a finding across states, whatever its figures.
-    struct Key
-    {
-        Code code;
-        std::vector<TargetId> targets; ///< empty if it stays the same problem with other nodes
-        QString subject;
-        bool operator<(const Key &other) const
-        {
-            return std::tie(code, targets, subject) < std::tie(other.code, other.targets, other.subject);
-        }
-    };
     struct Track
     {
         Finding finding; ///< as people are told of it; otherwise the newest
@@ -86,7 +75,7 @@ private:
     std::shared_ptr<ClusterState> stableState(const ClusterState &state);
     void noticeChange(const ClusterState &state, const ClusterState &stable);
 
-    std::map<Key, Track> m_tracks;
+    std::map<FindingId, Track> m_tracks;
     std::vector<Finding> m_effects; ///< of the newest state: explained by others
     std::set<TargetId> m_asked;     ///< targets that did not answer and are being asked again
     std::set<TargetId> m_ailing;    ///< targets that are down or unhealthy, which people have not been told yet

@@ -40,7 +40,7 @@ bool escapesCounters(const Finding &finding)
 
 bool isOutageOfUsers(const Finding &loss)
 {
-    return loss.evidence[u"most"].toBool() && activityOf(loss)->isOutage;
+    return loss.evidence->users.doMostFail == true && activityOf(loss)->isOutage;
 }
 
 /// Whether users' requests, which used to come, have not been seen to succeed since the public address began to fail.
@@ -66,8 +66,8 @@ bool closesPublicAddress(const ClusterState &state, const Finding &finding)
     // Other computers may trust what this one does not, and browsers fetch a missing intermediate certificate.
     if (finding.code == Code::TlsUntrusted || finding.code == Code::TlsName)
         return haveUsersStopped(state, state.target(finding.targets.front()).facts.reachability);
-    return finding.code == Code::ProxyUnreachable || finding.evidence.contains(u"otherSite") ||
-           (finding.code == Code::ProxyStranger && !finding.evidence.contains(u"share")) ||
+    return finding.code == Code::ProxyUnreachable || finding.evidence->answer.isOtherSite ||
+           (finding.code == Code::ProxyStranger && !finding.evidence->figures.share) ||
            (finding.code == Code::TlsExpires && finding.severity == Severity::Critical && !isForecast(finding));
 }
 
@@ -107,7 +107,7 @@ public:
                        QT_TRANSLATE_NOOP("Wording", "The impact on users is unknown: nothing is being checked."));
         if (std::optional<UserImpact> total = ofNodes())
             return *total;
-        if (const Finding *stop = find(Code::UpgradeStopped); stop && stop->evidence.contains(u"cutsOff"))
+        if (const Finding *stop = find(Code::UpgradeStopped); stop && stop->evidence->work.cutsOff)
             return say(ImpactLevel::Outage, QT_TRANSLATE_NOOP("Wording", "Users are cut off."), 1);
         const std::optional<UserImpact> atProxy = ofProxy();
         std::optional<UserImpact> atNodes = ofCounters();
@@ -127,14 +127,14 @@ public:
         if (atNodes)
             return *atNodes;
         if (std::ranges::any_of(m_findings, [](const Finding &each) {
-                return each.evidence.contains(u"fromNodes") && !each.evidence.contains(u"perClient");
+                return each.evidence->answer.isFromNodes && !each.evidence->answer.isPerClient;
             }))
             return say(ImpactLevel::Degraded, QT_TRANSLATE_NOOP("Wording", "Some users are refused with HTTP 429."));
         for (const Finding &finding : m_findings) {
-            if (finding.evidence.contains(u"standing") && finding.evidence.contains(u"status"))
+            if (finding.evidence->logged.isStanding && finding.evidence->answer.status)
                 return say(ImpactLevel::Degraded,
                            QT_TRANSLATE_NOOP("Wording", "Users get errors: the logs show failed requests."));
-            if (finding.evidence[u"usersWait"].toBool() && !finding.isPlanned)
+            if (finding.evidence->users.wait == true && !finding.isPlanned)
                 return say(ImpactLevel::Degraded,
                            QT_TRANSLATE_NOOP("Wording", "Some test requests to the users' address are slow."));
             if (finding.code == Code::ClusterSplit && finding.isPlanned)
@@ -148,7 +148,7 @@ public:
         if (const Finding *held = find(Code::UpgradeHeld); held && !held->targets.empty())
             return {ImpactLevel::Unknown, share(),
                     FindingText(m_phrases, *held, held->targets, 3)
-                        .say({held->evidence.contains(u"drained")
+                        .say({held->evidence->work.isDrained
                                   ? QT_TRANSLATE_NOOP("Wording", "The proxy sends no new requests to {nodes}.")
                                   : QT_TRANSLATE_NOOP("Wording", "Any users who reach {nodes} may be affected.")})};
         return withoutFailures();
@@ -286,9 +286,9 @@ private:
     std::optional<UserImpact> ofProxy() const
     {
         if (const Finding *error = find(Code::ProxyError)) {
-            const double failed = error->evidence.value("share"_L1).toDouble(1);
+            const double failed = error->evidence->figures.share.valueOr(1);
             // These few requests are counted from the first failure, which overstates the share.
-            const auto hanging = std::size_t(error->evidence[u"hanging"].toArray().size());
+            const auto hanging = std::size_t(error->evidence->proxy.hanging->size());
             UserImpact impact = withoutService(
                 QT_TRANSLATE_NOOP("Wording", "{share} of test requests to the users' address fail."), failed);
             if (failed < 0.75 || (hanging > 0 && 2 * hanging <= m_serving))
@@ -452,7 +452,7 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
 {
     const auto place = [](const Finding &each) {
         const Activity *activity = activityOf(each);
-        const bool isMost = each.evidence[u"most"].toBool();
+        const bool isMost = each.evidence->users.doMostFail == true;
         return std::tuple(!isOutageOfUsers(each), !(isMost && activity->isEssential), each.code == Code::ActivitySlow,
                           !isOfActivity(each.code), each.since, !activity->isOutage, activity);
     };
@@ -524,8 +524,8 @@ bool isOnlyOwnWayBroken(const ClusterState &state)
 bool isForecast(const Finding &finding)
 {
     return finding.code == Code::LicenseExpires ||
-           (finding.code == Code::TlsExpires && finding.evidence[u"daysLeft"].toInt(-1) >= 0 &&
-            !finding.evidence.contains(u"reason"));
+           (finding.code == Code::TlsExpires && finding.evidence->figures.daysLeft.valueOr(-1) >= 0 &&
+            !finding.evidence->said.reason);
 }
 
 bool isOfFailedRequests(Code code)

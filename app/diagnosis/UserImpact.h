@@ -24,6 +24,7 @@ struct UserImpact
     QString lacking = {};              ///< what all users need and do not get; see UserOutcome
 
     bool isFelt() const { return level >= Level::Degraded; }
+    bool operator==(const UserImpact &) const = default;
 };
 
 /// Of these findings, the one that tells best what users cannot do: the gravest, and of those the oldest. May be null.

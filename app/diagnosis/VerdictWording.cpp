@@ -149,7 +149,7 @@ void Verdict::say(const FindingGroup &group, qsizetype longest)
     const Finding &finding = group.finding;
     const FindingText subject(m_phrases, finding, group.targets, longest);
     QStringList clauses = clausesWithCause(subject);
-    if (finding.evidence.value("log"_L1)["stillTaken"_L1].toBool() && group.targets.size() == 1)
+    if (finding.evidence->log->evidence->logged.isStillTaken && group.targets.size() == 1)
         clauses.removeFirst(); // what the other program answers is beside the point
     for (const QString &clause : std::as_const(clauses)) {
         if (!m_clauses.contains(clause)) // an effect may quote the same log as its cause
@@ -161,8 +161,7 @@ void Verdict::say(const FindingGroup &group, qsizetype longest)
         sayEffects(finding);
     if (finding.code == Code::NodeUnreachable && areAllNodes(group.targets)) {
         // Silence looks the same if only this computer's way there is interrupted.
-        const bool isSilence =
-            finding.evidence.value("kind"_L1).toString() == "timeout"_L1 && !finding.evidence.contains("answersOn"_L1);
+        const bool isSilence = *finding.evidence->answer.kind == "timeout"_L1 && !finding.evidence->answer.answersOn;
         m_clauses.append(
             m_phrases.text({isSilence && group.targets.size() > 1
                                 ? QT_TRANSLATE_NOOP("Wording", "all fell silent, so either the cluster or this "
@@ -170,11 +169,10 @@ void Verdict::say(const FindingGroup &group, qsizetype longest)
                                 : QT_TRANSLATE_NOOP("Wording", "no node can serve users")}));
     }
     m_named.insert(group.targets.begin(), group.targets.end());
-    if (finding.code == Code::VersionMismatch && finding.evidence.value("majority"_L1).isString()) {
-        const QJsonArray rest = finding.evidence.value("versions"_L1)
-                                    .toObject()
-                                    .value(finding.evidence.value("majority"_L1).toString())
-                                    .toArray();
+    const Evidence::Compared &compared = finding.evidence->compared;
+    if (const std::optional<QString> &majority = *compared.majority;
+        finding.code == Code::VersionMismatch && majority) {
+        const QStringList rest = compared.versions->value(*majority);
         for (std::size_t i = 0; i < m_state.file->nodes.size(); ++i) {
             if (rest.contains(m_state.file->nodes[i].name))
                 m_described.insert(TargetId{static_cast<int>(i)});
@@ -241,8 +239,8 @@ void Verdict::sayOmitted(std::size_t problems)
 void Verdict::sayWork()
 {
     const WorkWords &words = wordsFor(m_state.plannedWork);
-    const bool hasStalled = std::ranges::any_of(
-        m_state.findings, [](const Finding &finding) { return finding.evidence.contains("stalled"_L1); });
+    const bool hasStalled =
+        std::ranges::any_of(m_state.findings, [](const Finding &finding) { return finding.evidence->work.isStalled; });
     if (hasStalled)
         m_clauses.append(m_phrases.text(words.stalled));
     const auto sayOf = [this](std::vector<TargetId> nodes, const Text &text) {

@@ -25,7 +25,7 @@ std::vector<ProposedFinding> merged(std::vector<ProposedFinding> proposed)
     for (ProposedFinding &said : proposed) {
         const auto isSame = [&said](const ProposedFinding &other) {
             // A split concerns the whole product, whichever lists were available.
-            return other.finding.code == said.finding.code && other.about == said.about &&
+            return other.finding.code == said.finding.code && other.variant == said.variant &&
                    other.source == BeliefSource::Api &&
                    (said.finding.code == Code::ClusterSplit || other.finding.targets == said.finding.targets);
         };
@@ -35,9 +35,8 @@ std::vector<ProposedFinding> merged(std::vector<ProposedFinding> proposed)
             result.push_back(std::move(said));
             continue;
         }
-        QJsonObject evidence = said.finding.evidence;
-        evidence.remove(u"source"_s);
-        twin->finding.evidence.insert(u"gossip"_s, evidence);
+        said.finding.evidence.edit().details.remove("source");
+        twin->finding.evidence.edit().links.byGossip = said.finding.evidence;
         std::vector<TargetId> both;
         std::set_union(twin->finding.targets.begin(), twin->finding.targets.end(), said.finding.targets.begin(),
                        said.finding.targets.end(), std::back_inserter(both));
@@ -111,7 +110,7 @@ void Evaluator::observe(const Observation &observation)
         m->activities.changedAt = observation.outcome.at;
     // The network is back, and what failed without it says nothing of the others.
     const auto isOfWay = [](const Finding &each) {
-        return each.code == Code::SelfPath && each.evidence.contains(u"throughProxy");
+        return each.code == Code::SelfPath && each.evidence->answer.worksThroughProxy;
     };
     if (observation.spec->isPrimary && observation.outcome.isContact() &&
         (std::exchange(m->wasOffline, false) ||
@@ -208,9 +207,7 @@ Evaluation Evaluator::conclude()
         entry.isSeen = false;
     evaluation.findings.reserve(m->proposals.size());
     for (ProposedFinding &said : merged(m->told(std::exchange(m->proposals, {})))) {
-        FindingKey key{said.finding.code, isShared(said.finding.code) ? std::vector<TargetId>() : said.finding.targets,
-                       std::move(said.about)};
-        Lasting &entry = m->lasting.try_emplace(std::move(key), Lasting{m->input.utc, false}).first->second;
+        Lasting &entry = m->lasting.try_emplace(said.id(), Lasting{m->input.utc, false}).first->second;
         entry.isSeen = true;
         said.finding.since = entry.since;
         evaluation.findings.push_back(std::move(said.finding));
@@ -304,7 +301,7 @@ void Evaluator::adopt(const Evaluator &old, const std::vector<TargetId> &origins
     // Findings keep their start time, unless they name a target that no longer exists.
     const auto carryOver = [&successors](const auto &from, auto &to) {
         for (const auto &[key, entry] : from) {
-            FindingKey moved = key;
+            FindingId moved = key;
             for (TargetId &id : moved.targets)
                 id = successors[id.index()];
             if (std::all_of(moved.targets.begin(), moved.targets.end(), [](TargetId id) { return id.isValid(); }))

@@ -13,23 +13,14 @@
 
 namespace rollcall {
 
-/// Identifies a finding across evaluations, whatever its figures.
-struct FindingKey
+struct FindingIdHash
 {
-    Code code;
-    std::vector<TargetId> targets;
-    QString about;
-    bool operator==(const FindingKey &) const = default;
-};
-
-struct FindingKeyHash
-{
-    std::size_t operator()(const FindingKey &key) const noexcept
+    std::size_t operator()(const FindingId &key) const noexcept
     {
         std::size_t hash = static_cast<std::size_t>(key.code) * 0x9E3779B97F4A7C15U;
         for (const TargetId id : key.targets)
             hash = (hash ^ id.index()) * 0x100000001B3U;
-        return hash ^ qHash(key.about);
+        return hash ^ qHash(key.subject);
     }
 };
 
@@ -89,8 +80,8 @@ struct Evaluator::Private
     std::vector<std::vector<TargetId>> peerGroups;
     RuleInput input;
 
-    std::unordered_map<FindingKey, Lasting, FindingKeyHash> lasting;
-    std::unordered_map<FindingKey, Pending, FindingKeyHash> pending;
+    std::unordered_map<FindingId, Lasting, FindingIdHash> lasting;
+    std::unordered_map<FindingId, Pending, FindingIdHash> pending;
     std::vector<Recheck> rechecks;
     std::set<TargetId> readAgainForRates;
     std::set<TargetId> readAgainForDatabase;

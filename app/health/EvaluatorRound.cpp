@@ -245,7 +245,7 @@ void Evaluator::Private::noteRoundOfActivities()
         if (finding.code != Code::ActivityFailing ||
             std::ranges::any_of(activities.ways(), [&finding](const auto &each) {
                 const WayReading &now = each.second.reading();
-                return now.failing.isLikely && finding.evidence[u"activity"] == now.way->activity->id;
+                return now.failing.isLikely && finding.evidence->subject.activity == now.way->activity->id;
             }))
             continue;
         for (const TargetId id : finding.targets)
@@ -315,7 +315,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     QString kind;
     offline = isOffline(input, &kind);
     if (offline) {
-        findings.add(Code::SelfOffline, {}, QJsonObject{{u"kind"_s, kind}});
+        findings.add(Code::SelfOffline, {}, Evidence{.answer = {.kind = kind}});
         return std::move(findings.proposed);
     }
     for (const Rule rule : allRules())
@@ -326,13 +326,11 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     if (options.isOneRound && plannedWork.isEmpty()) {
         const std::size_t known = findings.proposed.size();
         addUnconfirmedFailures(input, activities, findings);
-        if (findings.proposed.size() > known && !findings.proposed.back().finding.evidence.contains(u"proxyStatus"))
+        if (findings.proposed.size() > known && !findings.proposed.back().finding.evidence->users.proxyStatus)
             keepSampling();
     }
     for (ProposedFinding &each : findings.proposed) {
-        const Finding &finding = each.finding;
-        const auto known = lasting.find(
-            {finding.code, isShared(finding.code) ? std::vector<TargetId>() : finding.targets, each.about});
+        const auto known = lasting.find(each.id());
         each.finding.since = known == lasting.end() ? input.utc : known->second.since;
     }
     const auto readings = activities.readings(input.now, file);
@@ -347,7 +345,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
         !software.isEmpty() && software != u"nginx") {
         for (ProposedFinding &each : findings.proposed) {
             if (std::ranges::count(each.finding.targets, file.proxyId()) > 0)
-                each.finding.evidence.insert(u"proxySoftware"_s, software);
+                each.finding.evidence.edit().details.set({"proxySoftware", software});
         }
     }
     for (ProposedFinding &each : findings.proposed) {
@@ -356,11 +354,12 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
             each.outlastsChurn = each.finding.since.secsTo(input.utc) > 600;
     }
     applyPlannedWork(plannedWork, file, input.utc, findings.proposed);
-    if (!plannedWork.hold.isEmpty())
-        findings.add(Code::UpgradeHeld, Regression::nodesOf(plannedWork.hold, file), plannedWork.hold);
-    if (const QJsonObject &stop = plannedWork.stop; !stop.isEmpty())
-        findings.add(stop.contains(u"cutsOff") ? Severity::Critical : Severity::Warning, Code::UpgradeStopped,
-                     Regression::nodesOf(stop, file), stop);
+    if (plannedWork.hold)
+        findings.add(Code::UpgradeHeld, Regression::nodesOf(*plannedWork.hold, file), plannedWork.hold,
+                     QStringLiteral("any activity"));
+    if (const EvidencePtr &stop = plannedWork.stop)
+        findings.add(stop->work.cutsOff ? Severity::Critical : Severity::Warning, Code::UpgradeStopped,
+                     Regression::nodesOf(*stop, file), stop);
     return std::move(findings.proposed);
 }
 
@@ -381,11 +380,11 @@ bool Evaluator::Private::isConfirmed(const ProposedFinding &proposed)
     }
     // A split stays the same finding while the lists change; other findings belong to a node.
     const bool isSplit = proposed.finding.code == Code::ClusterSplit;
-    FindingKey key{proposed.finding.code, isSplit ? std::vector<TargetId>{} : proposed.finding.targets, {}};
+    FindingId key{proposed.finding.code, isSplit ? std::vector<TargetId>{} : proposed.finding.targets, {}};
     if (isSplit)
-        key.about = proposed.about;
+        key.subject = proposed.variant;
     if (isGossip)
-        key.about += u" gossip"_s;
+        key.subject += u" gossip"_s;
     const auto [entry, isNew] = pending.try_emplace(std::move(key), Pending{newest, false, true});
     Pending &wait = entry->second;
     wait.isSeen = true;

@@ -27,7 +27,7 @@ bool hasGoodAnswer(const TargetState &target)
         return entry.second.isCurrent && std::ranges::any_of(entry.second.value.components, isBroken);
     };
     const auto isHang = [](const Finding &finding) {
-        return finding.code == Code::ComponentFailed && finding.evidence.contains("timeoutMs"_L1);
+        return finding.code == Code::ComponentFailed && finding.evidence->answer.timeoutMs;
     };
     return health && health->value.healthy == true && health->value.phase == HealthFact::Phase::Serving &&
            !(deep && std::ranges::any_of(deep->components, isBroken)) &&

@@ -77,7 +77,7 @@ bool isReachedNoMore(const Evaluator &evaluator, const TargetState &proxy, Targe
     }
     return std::ranges::any_of(proxy.findings, [node](const Finding &finding) {
         return finding.code == Code::ProxyNodeNotReached && std::ranges::count(finding.targets, node) > 0 &&
-               finding.evidence.value("over"_L1).toArray().contains("http"_L1);
+               finding.evidence->proxy.missedOver->contains("http"_L1);
     });
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/ClusterHistory.h"
 
+#include "health/state/EvidenceJson.h"
 #include "history/HistoryFolders.h"
 #include "history/StoredHistory.h"
 #include "history/StoredReadings.h"
@@ -446,7 +447,7 @@ void ClusterHistory::apply(const std::vector<IncidentChange> &changes)
             continue;
         QJsonObject facts{{u"code"_s, codeName(incident.code)},
                           {u"severity"_s, severityName(incident.severity)},
-                          {u"evidence"_s, incident.evidence}};
+                          {u"evidence"_s, evidenceJson(*incident.evidence)}};
         m_samples->add(HistoryEvent{(isOpened ? incident.openedAt : incident.closedAt).toMSecsSinceEpoch(),
                                     isOpened ? HistoryEvent::Kind::IncidentOpened : HistoryEvent::Kind::IncidentClosed,
                                     incident.targets.size() == 1 ? incident.targets.front() : QString(), facts});

@@ -5,6 +5,7 @@
 #include "base/Spreadsheet.h"
 #include "diagnosis/KnownServers.h"
 #include "diagnosis/Report.h"
+#include "health/state/EvidenceJson.h"
 #include "health/state/PlannedWorkJson.h"
 #include "incidents/IncidentJson.h"
 #include "redaction/PeopleFilter.h"
@@ -112,7 +113,7 @@ std::vector<Finding> findingsFrom(const QJsonArray &array, ClusterFile &file, bo
         finding.code = *code;
         finding.severity = *severity;
         finding.isPlanned = json.value("planned"_L1).toBool();
-        finding.evidence = json.value("evidence"_L1).toObject();
+        finding.evidence = evidenceFrom(json.value("evidence"_L1).toObject());
         finding.since = QDateTime::fromString(json.value("since"_L1).toString(), Qt::ISODateWithMs);
         for (const auto given : json.value("nodes"_L1).toArray()) {
             const QString name = given.toString();

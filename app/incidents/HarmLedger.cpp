@@ -26,9 +26,9 @@ bool mayBeSpoilt(const FailureRun &run, const Problem &problem, const UserImpact
 {
     if (isOfAllNodes(run))
         return entryOf(problem.cause().code).stageOf == StageOf::Process;
-    if (problem.cause().evidence.contains(u"refusal"))
+    if (problem.cause().evidence->proxy.refusal)
         return run.refused > 0 && activityNamed(run.subject);
-    const Activity *lost = problem.cause().evidence.contains(u"proxyStatus") ? activityOf(problem.cause()) : nullptr;
+    const Activity *lost = problem.cause().evidence->users.proxyStatus ? activityOf(problem.cause()) : nullptr;
     const bool isGeneral =
         (lost && lost->isOutage && run.isConfirmed && run.from >= problem.since.toMSecsSinceEpoch() - 120'000) ||
         impact.lacking == UserOutcome::Database || (run.isOnlyLogged && problem.part) || problem.find(Code::ErrorsHigh);
@@ -203,7 +203,7 @@ void HarmLedger::dateByFindings(Incident &incident, const Problem &problem, cons
     if (impact.lacking == UserOutcome::Service && span.level == HarmLevel::Outage)
         span.failing = spanOf({.subject = impact.lacking}, span.level).failing;
     const bool isMeasured =
-        !problem.cause().evidence[u"usersWait"].toBool() &&
+        problem.cause().evidence->users.wait != true &&
         std::ranges::any_of(incident.harms, [](const Harm &each) { return !each.subject.isEmpty(); });
     if (isMeasured) {
         std::erase_if(incident.harms, [](const Harm &each) {
@@ -237,7 +237,7 @@ void HarmLedger::write(Incident &incident, const FailureRun &run, Claim &claim) 
         return before && each.subject == before->subject && each.span == before->span;
     });
     if (run.endedAt == run.doubtFrom) // retracted
-        return incident.problem.remove(u"impact");
+        return incident.problem.impact.reset();
     for (Harm &earlier : incident.harms) { // that of the last watch goes on in this one
         if (!before && earlier.isOpen && earlier.subject == run.subject && earlier.span.to < run.from &&
             earlier.span.level <= harm.span.level) {

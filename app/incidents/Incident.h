@@ -3,6 +3,7 @@
 #pragma once
 
 #include "diagnosis/HistoryEvent.h"
+#include "diagnosis/ProblemSummary.h"
 #include "health/state/TargetFault.h"
 #include "incidents/UptimeSpan.h"
 
@@ -37,7 +38,7 @@ struct IncidentSighting
 {
     QDateTime at;
     QStringList targets;
-    QJsonObject evidence;
+    EvidencePtr evidence;
     QString message; ///< English
     bool operator==(const IncidentSighting &) const = default;
 };
@@ -63,15 +64,14 @@ struct Incident
     Code code = Code::NodeUnreachable;
     Severity severity = Severity::Critical; ///< the worst so far
     QStringList targets;                    ///< names, in file order
-    QJsonObject evidence;                   ///< as last seen
+    EvidencePtr evidence;                   ///< as last seen
     QString message;                        ///< English, as last worded
     QDateTime openedAt;                     ///< the first failure, or else the start of the finding
     QDateTime closedAt;                     ///< invalid: still open
     /// The incident that turned out to explain this one; 0: none. Up to 0.4.0, each effect was stored in this way.
     qint64 cause = 0;
-    /// Of an incident without a cause: its problem as last reported, in English, with `impact` added. Empty in those
-    /// that 0.2.0 stored.
-    QJsonObject problem;
+    /// Of an incident without a cause: its problem as last reported, in English, with the worst impact. May be empty.
+    ProblemSummary problem;
     std::vector<HistoryEvent> changes;     ///< behind those of `problem`, to word them in any language
     std::optional<IncidentSighting> first; ///< absent in those that 0.3.0 and earlier stored
     qint64 failedRequests = 0;             ///< of users; each is counted by one incident

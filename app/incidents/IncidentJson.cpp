@@ -5,6 +5,7 @@
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
 #include "health/activities/ActivityCauses.h"
+#include "health/state/EvidenceJson.h"
 
 #include <QJsonArray>
 #include <algorithm>
@@ -57,7 +58,7 @@ void writeAccount(const Incident &incident, QJsonObject &json)
     if (const auto &first = incident.first)
         json[u"first"] = QJsonObject{{u"at"_s, momentOf(first->at)},
                                      {u"targets"_s, QJsonArray::fromStringList(first->targets)},
-                                     {u"evidence"_s, first->evidence},
+                                     {u"evidence"_s, evidenceJson(*first->evidence)},
                                      {u"message"_s, first->message}};
     if (incident.failedRequests > 0)
         json[u"failedRequests"] = incident.failedRequests;
@@ -103,7 +104,7 @@ void readAccount(const QJsonObject &json, Incident &incident)
 {
     if (const QJsonValue first = json[u"first"]; momentFrom(first[u"at"]).isValid())
         incident.first = {momentFrom(first[u"at"]), first[u"targets"].toVariant().toStringList(),
-                          first[u"evidence"].toObject(), first[u"message"].toString()};
+                          evidenceFrom(first[u"evidence"].toObject()), first[u"message"].toString()};
     incident.failedRequests = std::clamp<qint64>(json[u"failedRequests"].toInteger(), 0, 1'000'000'000'000);
     const auto time = [](const QJsonValue &at) { return momentFrom(at).toMSecsSinceEpoch(); };
     for (const QJsonValue each : json[u"changes"].toArray())
@@ -158,7 +159,7 @@ QJsonObject toJson(const Incident &incident)
                      {u"severity"_s, severityName(incident.severity)},
                      {u"targets"_s, QJsonArray::fromStringList(incident.targets)},
                      {u"message"_s, incident.message},
-                     {u"evidence"_s, incident.evidence},
+                     {u"evidence"_s, evidenceJson(*incident.evidence)},
                      {u"openedAt"_s, momentOf(incident.openedAt)},
                      {u"closedAt"_s, momentOf(incident.closedAt)},
                      {u"cause"_s, incident.isRoot() ? QJsonValue(QJsonValue::Null) : QJsonValue(incident.cause)},
@@ -168,7 +169,7 @@ QJsonObject toJson(const Incident &incident)
                      {u"acknowledged"_s, QJsonValue::Null},
                      {u"course"_s, courseOf(incident)}};
     if (!incident.problem.isEmpty())
-        json.insert(u"problem"_s, incident.problem);
+        json.insert(u"problem"_s, toJson(incident.problem));
     if (incident.acknowledgement)
         json[u"acknowledged"_s] = noteJson(*incident.acknowledgement);
     QJsonArray former;
@@ -193,10 +194,10 @@ std::optional<Incident> incidentFrom(const QJsonObject &json)
     for (const auto name : json.value(u"targets"_s).toArray())
         incident.targets.append(name.toString());
     incident.message = json.value(u"message"_s).toString();
-    incident.evidence = json.value(u"evidence"_s).toObject();
+    incident.evidence = evidenceFrom(json.value(u"evidence"_s).toObject());
     incident.closedAt = momentFrom(json.value(u"closedAt"_s));
     incident.cause = json.value(u"cause"_s).toInteger();
-    incident.problem = json.value(u"problem"_s).toObject();
+    incident.problem = problemSummaryFrom(json.value(u"problem"_s).toObject());
     incident.times = std::max(1, json.value(u"times"_s).toInt(1));
     incident.isFlapping = json.value(u"flapping"_s).toBool();
     incident.isInMaintenance = json.value(u"maintenance"_s).toBool();
@@ -207,6 +208,15 @@ std::optional<Incident> incidentFrom(const QJsonObject &json)
     incident.course = courseFrom(json.value(u"course"_s).toArray());
     readAccount(json, incident);
     return incident;
+}
+
+Incident resumable(Incident stored)
+{
+    if (stored.key.isEmpty()) // up to 0.4.0
+        stored.key = u"stored-%1"_s.arg(stored.id);
+    if (stored.course.empty()) // 0.1.0
+        stored.turn(stored.openedAt, stored.severity);
+    return stored;
 }
 
 std::vector<TargetFault> faultsFrom(const QJsonArray &json)

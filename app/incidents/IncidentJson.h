@@ -13,6 +13,8 @@ namespace rollcall {
 QJsonObject toJson(const Incident &incident);
 /// Absent if the JSON is not an incident known to this version.
 std::optional<Incident> incidentFrom(const QJsonObject &json);
+/// Adds what the tracker needs to go on with an incident that an earlier release has left open.
+Incident resumable(Incident stored);
 /// Also as an alert queue of 0.4.0 has them.
 std::vector<TargetFault> faultsFrom(const QJsonArray &json);
 

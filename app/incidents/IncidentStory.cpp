@@ -13,11 +13,10 @@ namespace rollcall {
 namespace {
 
 /// How many checks found something, how many activities suffer, and how many checks ruled something out.
-std::array<qsizetype, 3> yieldOf(const QJsonObject &problem)
+std::array<qsizetype, 3> yieldOf(const ProblemSummary &problem)
 {
-    const std::vector<ProblemCheck> checks = storyFrom(problem).evidence;
-    return {std::ranges::count(checks, ProblemCheck::Result::Found, &ProblemCheck::result),
-            problem["activities"_L1].toArray().size(),
+    const std::vector<ProblemCheck> &checks = problem.checks;
+    return {std::ranges::count(checks, ProblemCheck::Result::Found, &ProblemCheck::result), problem.activities->size(),
             std::ranges::count(checks, ProblemCheck::Result::RuledOut, &ProblemCheck::result)};
 }
 
@@ -42,45 +41,40 @@ QJsonArray worstActivities(const QJsonArray &before, QJsonArray now)
 
 } // namespace
 
-double quotedIn(const QJsonObject &problem)
+qint64 quotedIn(const ProblemSummary &problem)
 {
-    return problem[u"quotes"][0][u"count"].toDouble();
+    return problem.quotes.empty() ? 0 : problem.quotes.front().count;
 }
 
-bool hasSpread(const QJsonObject &from, const QJsonObject &to)
+bool hasSpread(const ProblemSummary &from, const ProblemSummary &to)
 {
     // A part that fails for all names no node.
-    const bool wasOfAll = from["nodes"_L1].toArray().isEmpty() && !from["parts"_L1].toArray().isEmpty() &&
-                          from["parts"_L1] == to["parts"_L1];
-    return !from.isEmpty() && !wasOfAll &&
-           to.value("nodes"_L1).toArray().size() > from.value("nodes"_L1).toArray().size();
+    const bool wasOfAll = from.nodes.isEmpty() && !from.part.isEmpty() && from.part == to.part;
+    return !from.isEmpty() && !wasOfAll && to.nodes.size() > from.nodes.size();
 }
 
 bool updateStory(Incident &incident, const ClusterState &state, const Problem &problem, UserImpact impact)
 {
-    const QJsonObject before = incident.problem;
-    const QJsonObject now = toJson(*state.file, problem, storyOf(state, problem));
-    const bool isOfOtherCause = before[u"code"] != now[u"code"] ||
-                                before[u"likelyChange"].isObject() != now[u"likelyChange"].isObject() ||
-                                (before[u"parts"] != now[u"parts"] && problem.part);
-    const bool isNarrowed = problem.part && before[u"nodes"].toArray().isEmpty() && !now[u"nodes"].toArray().isEmpty();
-    if (problem.cause().code == incident.code && (isOfOtherCause ||
-                                                  (yieldOf(now) >= yieldOf(before) && !hasSpread(now, before) &&
-                                                   !isNarrowed && before[u"parts"] == now[u"parts"]) ||
-                                                  hasSpread(before, now))) {
+    const ProblemSummary before = incident.problem;
+    const ProblemSummary now = ProblemSummary::of(*state.file, problem, storyOf(state, problem));
+    const bool isOfOtherCause = before.code != now.code || bool(before.likelyChange) != bool(now.likelyChange) ||
+                                (before.part != now.part && problem.part);
+    const bool isNarrowed = problem.part && before.nodes.isEmpty() && !now.nodes.isEmpty();
+    const bool isAsFull = yieldOf(now) >= yieldOf(before) && !hasSpread(now, before) && !isNarrowed;
+    if (problem.cause().code == incident.code &&
+        (isOfOtherCause || (isAsFull && before.part == now.part) || hasSpread(before, now))) {
         constexpr std::ptrdiff_t MostChanges = 60;
         incident.problem = now;
         incident.changes.assign(problem.changes.end() - std::min(MostChanges, std::ssize(problem.changes)),
                                 problem.changes.end());
     }
     // The logs move on, so the fullest quotes stay.
-    const bool isOfOtherPart =
-        !incident.problem.value(u"parts").toArray().isEmpty() && incident.problem.value(u"parts") != now[u"parts"];
+    const bool isOfOtherPart = !incident.problem.part.isEmpty() && incident.problem.part != now.part;
     const bool keepsQuotes =
-        isOfOtherPart || (quotedIn(before) > quotedIn(now) && before[u"code"] == incident.problem.value(u"code"));
-    if (const QJsonValue quotes = (keepsQuotes ? before : now)[u"quotes"]; !incident.problem.isEmpty())
-        incident.problem.insert(u"quotes", quotes);
-    UserImpact worst = userImpactFrom(before.value("impact"_L1).toObject());
+        isOfOtherPart || (quotedIn(before) > quotedIn(now) && before.code == incident.problem.code);
+    if (!incident.problem.isEmpty())
+        incident.problem.quotes = (keepsQuotes ? before : now).quotes;
+    UserImpact worst = before.impact.value_or(UserImpact());
     const UserImpact::Level level = worst.level;
     if (impact.isFelt()) {
         worst.activities = impact.activities = worstActivities(worst.activities, impact.activities);
@@ -88,14 +82,14 @@ bool updateStory(Incident &incident, const ClusterState &state, const Problem &p
             worst = std::move(impact);
     }
     if (worst.isFelt())
-        incident.problem.insert("impact"_L1, toJson(worst));
+        incident.problem.setImpact(worst);
     return yieldOf(incident.problem) > yieldOf(before) || worst.level > level || hasSpread(before, now) ||
            (quotedIn(before) == 0 && quotedIn(incident.problem) > 0);
 }
 
 UserImpact::Level worstLevelOf(const Incident &incident)
 {
-    return userImpactFrom(incident.problem[u"impact"].toObject()).level;
+    return incident.problem.impact ? incident.problem.impact->level : UserImpact::Level::Unknown;
 }
 
 const Problem *problemOf(const Incident &incident, const ClusterFile &file, const Diagnosis &diagnosis)

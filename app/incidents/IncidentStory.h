@@ -8,9 +8,6 @@
 
 namespace rollcall {
 
-/// In an incident's evidence: what a look at the machine of a node or the proxy first showed.
-inline constexpr QLatin1StringView FirstCauseKey("firstCause");
-
 /// Stores the problem with its incident. The worst impact and the fullest evidence stay, because mending destroys them.
 /// Returns whether it has more to tell than before.
 bool updateStory(Incident &incident, const ClusterState &state, const Problem &problem, UserImpact impact);
@@ -18,7 +15,7 @@ bool updateStory(Incident &incident, const ClusterState &state, const Problem &p
 UserImpact::Level worstLevelOf(const Incident &incident);
 
 /// Whether a stored problem blames more nodes than before.
-bool hasSpread(const QJsonObject &from, const QJsonObject &to);
+bool hasSpread(const ProblemSummary &from, const ProblemSummary &to);
 
 /// The current problem that has one of the incident's faults; null if there is none.
 const Problem *problemOf(const Incident &incident, const ClusterFile &file, const Diagnosis &diagnosis);

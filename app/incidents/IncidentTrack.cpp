@@ -14,6 +14,7 @@
 #include "health/rules/Starvation.h"
 #include "health/wording/Wording.h"
 #include "incidents/IncidentFinding.h"
+#include "incidents/IncidentJson.h"
 #include "incidents/IncidentStory.h"
 
 #include <algorithm>
@@ -31,20 +32,17 @@ QDateTime utcAt(qint64 ms)
     return QDateTime::fromMSecsSinceEpoch(ms, Utc);
 }
 
-/// Empty for several targets, which may each have their own.
-QJsonObject causeOnMachine(const QJsonObject &evidence, const QStringList &targets)
+/// Null for several targets, which may each have their own.
+EvidencePtr causeOnMachine(const Evidence &evidence, const QStringList &targets)
 {
+    const Evidence::Proxy &proxy = evidence.proxy;
     const bool isKnown =
-        evidence.contains(u"daemon") ||
-        (evidence.contains(u"hostCause") && !serviceStateMeaning(evidence[u"hostCause"].toString(), true).isEmpty());
+        proxy.daemon || (evidence.host.cause && !serviceStateMeaning(*evidence.host.cause, true).isEmpty());
     if (!isKnown || targets.size() != 1)
         return {};
-    QJsonObject cause{{u"target"_s, targets.front()}};
-    for (const QStringView key : {u"hostCause", u"link", u"daemon", u"runs"}) {
-        if (evidence.contains(key))
-            cause.insert(key, evidence[key]);
-    }
-    return cause;
+    return Evidence{.host = {.cause = evidence.host.cause},
+                    .proxy = {.link = proxy.link, .daemon = proxy.daemon, .runs = proxy.runs},
+                    .details = {{"target", targets.front()}}};
 }
 
 void describe(Incident &incident, const ClusterState &state, Finding finding)
@@ -53,15 +51,15 @@ void describe(Incident &incident, const ClusterState &state, Finding finding)
     for (const TargetId id : finding.targets)
         targets << state.file->targetName(id);
     // The cause stays with the incident, also when the log has been forgotten.
-    if (incident.code == finding.code && incident.evidence.contains(u"log") && !finding.evidence.contains(u"log"))
-        finding.evidence.insert(u"log", incident.evidence.value(u"log"));
+    if (incident.code == finding.code && incident.evidence->log && !finding.evidence->log)
+        finding.evidence.edit().log = incident.evidence->log;
     // So does what a look at the machine first showed, since mending it may take a restart.
-    if (incident.code == finding.code && incident.evidence.contains(FirstCauseKey))
-        finding.evidence.insert(FirstCauseKey, incident.evidence.value(FirstCauseKey));
-    else if (const QJsonObject cause = causeOnMachine(finding.evidence, targets); !cause.isEmpty())
-        finding.evidence.insert(FirstCauseKey, cause);
+    if (incident.code == finding.code && incident.evidence->firstCause)
+        finding.evidence.edit().firstCause = incident.evidence->firstCause;
+    else if (const EvidencePtr cause = causeOnMachine(*finding.evidence, targets))
+        finding.evidence.edit().firstCause = cause;
     if (finding.code == Code::UpgradeHeld) // the incident keeps saying what was worse
-        finding.evidence.remove(u"checking");
+        finding.evidence.edit().work.isChecking = false;
     if (incident.code != finding.code || incident.targets != targets || incident.evidence != finding.evidence ||
         !incident.first)
         incident.message = Wording().message(*state.file, finding);
@@ -96,13 +94,11 @@ IncidentTrack::IncidentTrack(const ClusterState &state, const Problem &problem, 
 }
 
 IncidentTrack::IncidentTrack(Incident stored, qint64 watchedUntil)
-    : incident(std::move(stored)),
+    : incident(resumable(std::move(stored))),
       m_kin(kinOf(incident.causes())),
       m_relapses(incident.isFlapping ? 2 : 0),
       m_isConfirmed(false)
 {
-    if (incident.course.empty()) // stored by 0.1.0
-        incident.turn(incident.openedAt, incident.severity);
     m_seenAt = m_ledAt = m_cameAt =
         incident.lastSeenAt.isValid()
             ? incident.lastSeenAt.toMSecsSinceEpoch()
@@ -116,7 +112,7 @@ IncidentTrack::IncidentTrack(Incident stored, qint64 watchedUntil)
 bool IncidentTrack::isExplainedBy(const ClusterFile &file, const Problem &problem) const
 {
     const Finding &cause = problem.cause();
-    const PartKind *own = PartSubject::of(incident.code, incident.evidence).failing();
+    const PartKind *own = PartSubject::of(incident.code, *incident.evidence).failing();
     const bool isLate = incident.openedAt.msecsTo(cause.since) > timeToNotice(file, cause.code).count();
     // A node that is away explains anything on it, also what was wrong before.
     if ((entryOf(cause.code).rank <= Rank::Planned && isLate) ||
@@ -146,14 +142,13 @@ bool IncidentTrack::isShownBy(const Problem &problem, qint64 allAwaySince) const
     const bool isStalled = std::ranges::any_of(incident.harms, [](const Harm &each) {
         return each.isOpen && each.span.level == UptimeSpan::Level::Outage && each.subject != UserOutcome::Service;
     });
-    if (code == Code::ProxyError && problem.cause().evidence.contains(u"share") && isStalled &&
-        !isOfAbsence(incident.code))
+    if (code == Code::ProxyError && problem.cause().evidence->figures.share && isStalled && !isOfAbsence(incident.code))
         return true;
     if (isOfAbsence(code) || isOfAbsence(incident.code))
         return allAwaySince > 0 && isOfAbsence(code) && isOfAbsence(incident.code) &&
                (m_cameAt >= allAwaySince ||
                 std::ranges::count(incident.harms, QString(UserOutcome::Service), &Harm::subject) > 0);
-    const PartKind *own = PartSubject::of(incident.code, incident.evidence).failing();
+    const PartKind *own = PartSubject::of(incident.code, *incident.evidence).failing();
     // The log's fault gives way to its symptom, which may not quote the log yet.
     if (familyOf(incident.code) == Family::Logs && own && !problem.part && isOfFailedRequests(code) &&
         partsAccountedForBy(problem.cause()).contains(own))
@@ -201,7 +196,7 @@ void IncidentTrack::noteEffect(const ClusterState &state, const Finding &finding
         return each.code == finding.code &&
                (isShared(each.code) || finding.targets.empty() ||
                 each.targets.contains(state.file->targetName(finding.targets.front()))) &&
-               subjectOf(each.evidence) == subjectOf(finding);
+               each.evidence->subject == finding.evidence->subject;
     });
     if (known == incident.effects.end()) {
         if (incident.effects.size() >= MostEffects)
@@ -220,13 +215,13 @@ void IncidentTrack::takeLead(const ClusterState &state, const Finding &lead)
     const qint64 now = state.utc.toMSecsSinceEpoch();
     const bool isSame = lead.code == incident.code;
     // Failed requests are counted for a while after the node has recovered.
-    if (incident.evidence.contains(StarvedKey) && !isStarved(lead) && (isSame || isOfFailedRequests(lead.code)) &&
+    if (incident.evidence->starvedOf && !isStarved(lead) && (isSame || isOfFailedRequests(lead.code)) &&
         now - m_ledAt < 4 * usualCalmOf(*state.file))
         return isSame ? void() : noteEffect(state, lead);
     const bool tellsMore = isStarved(lead) || entryOf(lead.code).rank < entryOf(incident.code).rank ||
                            lead.severity > incident.severity ||
                            (isOfFailedRequests(incident.code) &&
-                            !PartSubject::of(incident.code, incident.evidence).type && PartSubject::of(lead).type);
+                            !PartSubject::of(incident.code, *incident.evidence).type && PartSubject::of(lead).type);
     // A node that came and went, and has now stayed up, keeps the incident open only by its restarts.
     const bool isAftermath = incident.isFlapping && entryOf(lead.code).stageOf == StageOf::Process && !tellsMore &&
                              lead.severity < incident.severity && now - m_ledAt >= calmOf(*state.file);

@@ -259,8 +259,6 @@ void IncidentTracker::followTime(const ClusterState &state, bool isUnbroken)
     if (isInterrupted && !isNewWatch)
         m_staleUntil = now + (file.interval + file.timeout).count();
     for (IncidentTrack &track : m_tracks) {
-        if (track.incident.key.isEmpty()) // stored by 0.4.0 or earlier
-            track.incident.key = u"stored-%1"_s.arg(track.incident.id);
         if (isInterrupted && entryOf(track.incident.code).rank != Rank::Computer)
             track.interrupt(now, m_staleUntil);
     }
@@ -332,7 +330,7 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
                                 [&state](const Finding &each) { return hasLasted(state, each.code, each.since); });
         // A proxy that gave up on its nodes for a moment is more often an effect than a cause.
         const bool mayBeOver =
-            problem.cause().evidence.contains(u"ceased") &&
+            problem.cause().evidence->answer.hasCeased &&
             Milliseconds(incident.openedAt.msecsTo(state.utc)) < state.file->retryAfter + 2 * state.file->interval;
         if (!isSure || mayBeOver || std::abs(m_watchedAt - announced) < 2 * state.file->interval.count())
             return;
@@ -356,10 +354,10 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
         m_enriched.insert(incident.key);
     // In a short outage of all nodes, only some fail twice.
     if (entryOf(incident.code).rank == Rank::Away && m_harms.allAwaySince() > 0 && !incident.harms.empty()) {
-        QJsonArray all;
+        QStringList all;
         for (const Node &node : state.file->nodes)
             all.append(node.name);
-        incident.problem[u"nodes"] = all;
+        incident.problem.nodes = all;
     }
 }
 
@@ -433,7 +431,7 @@ void IncidentTracker::noteChange(const Incident &before, IncidentTrack &track)
     } else if (m_enriched.contains(now.key) ||
                std::tie(now.code, now.targets, now.obstacle) !=
                    std::tie(before.code, before.targets, before.obstacle) ||
-               now.evidence.value(u"log") != before.evidence[u"log"]) {
+               now.evidence->log != before.evidence->log) {
         note(ChangeKind::Changed);
     }
 }

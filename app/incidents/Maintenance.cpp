@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/Maintenance.h"
 
+#include "redaction/TypedSecrets.h"
+
 #include <QJsonArray>
 #include <QTimeZone>
 
@@ -89,8 +91,9 @@ std::optional<MaintenanceWindow> maintenanceFrom(const QJsonObject &json)
 {
     MaintenanceWindow window;
     window.id = json.value(u"id"_s).toString();
-    window.reason = json.value(u"reason"_s).toString();
-    window.notice = json.value(u"notice"_s).toString();
+    // 0.5.0 stored them as they were typed.
+    window.reason = withoutTypedSecrets(json.value(u"reason"_s).toString());
+    window.notice = noticeWithoutSecrets(json.value(u"notice"_s).toString());
     window.by = json.value(u"by"_s).toString();
     window.zone = json.value(u"zone"_s).toString().toLatin1();
     for (const auto target : json.value(u"targets"_s).toArray())

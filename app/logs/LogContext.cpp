@@ -19,28 +19,30 @@ namespace {
 
 void addFailedRequests(const LogEntry &example, const LogRequests &requests, LogTexts &texts, LogFinding &finding)
 {
-    QJsonObject &evidence = finding.evidence;
+    Evidence &evidence = finding.evidence.edit();
     const QStringList routes = requests.routesOf(finding.rows, texts);
     const bool isStreak = finding.basis != LogFinding::Basis::Errors;
     if (isStreak) {
-        evidence.insert(u"status", example.status);
-        evidence.insert(u"noSuccess", finding.basis == LogFinding::Basis::AllFails      ? u"all"_s
-                                      : finding.basis == LogFinding::Basis::ClientsFail ? u"clients"_s
-                                                                                        : u"routes"_s);
+        evidence.answer.status = example.status;
+        evidence.logged.noSuccess = finding.basis == LogFinding::Basis::AllFails      ? u"all"_s
+                                    : finding.basis == LogFinding::Basis::ClientsFail ? u"clients"_s
+                                                                                      : u"routes"_s;
         const QStringList clients = LogRequests::clientsOf(finding.rows, texts);
         if (finding.basis == LogFinding::Basis::ClientsFail) {
-            evidence.insert(u"clients", QJsonArray::fromStringList(clients));
+            evidence.details.set({"clients", clients});
         } else if (clients.size() == 1) {
-            evidence.insert(u"client", clients.front());
-            evidence.insert(u"ofClient", qint64(std::min(finding.rows.size(), LogRequests::SampleSize)));
+            evidence.details.set({"client", clients.front()});
+            evidence.details.set({"ofClient", qint64(std::min(finding.rows.size(), LogRequests::SampleSize))});
         }
-    } else if (!evidence.contains(u"status")) {
+    } else if (!evidence.answer.status) {
         return;
     }
-    if (!routes.isEmpty() && (isStreak || example.isBare || example.axes.feature == 0))
-        evidence.insert(isStreak || example.isBare ? u"routes" : u"onlyRoutes", routes.join(u", "));
+    if (!routes.isEmpty() && (isStreak || example.isBare))
+        evidence.details.set({"routes", routes.join(u", ")});
+    else if (!routes.isEmpty() && example.axes.feature == 0)
+        evidence.logged.onlyRoutes = routes.join(u", ");
     if (example.isBare)
-        evidence.insert(u"onlyStatus", true);
+        evidence.logged.hasOnlyStatus = true;
 }
 
 void addFellows(const LogIndex &index, LogTexts &texts, LogFinding &finding)
@@ -55,7 +57,7 @@ void addFellows(const LogIndex &index, LogTexts &texts, LogFinding &finding)
     }
     names.erase(QString());
     if (!names.empty())
-        finding.evidence.insert(u"others", QStringList(names.begin(), names.end()).join(u", "));
+        finding.evidence.edit().details.set({"others", QStringList(names.begin(), names.end()).join(u", ")});
 }
 
 } // namespace
@@ -88,8 +90,8 @@ void addVersionChange(const LogIndex &index, const ProcessStory &process, const 
                    index[moment.row].at > changedAt && index[moment.row].at <= began;
         });
         if (!wasRestarted && firstSeen >= changedAt && began - changedAt <= logtime::Hour) {
-            finding.evidence.insert(u"versionBefore"_s, version);
-            finding.evidence.insert(u"versionAfter"_s, to);
+            finding.evidence.edit().logged.versionBefore = version;
+            finding.evidence.edit().logged.versionAfter = to;
         }
         return;
     }
@@ -140,25 +142,25 @@ void addLogExtent(const LogIndex &index, const LogProblems &problems, LogTexts &
         addFailedRequests(example, problems.requests, texts, finding);
     addFellows(index, texts, finding);
     if (const auto &copy = finding.lateCopy) {
-        finding.evidence.insert(u"otherClock", index.nodes[index[copy->first].node]);
-        finding.evidence.insert(copy->second > 0 ? u"laterMs" : u"earlierMs", std::abs(copy->second));
+        finding.evidence.edit().details.set({"otherClock", index.nodes[index[copy->first].node]});
+        finding.evidence.edit().details.set({copy->second > 0 ? "laterMs" : "earlierMs", std::abs(copy->second)});
     }
     if (example.level == LogLine::Level::Warning && example.axes.least == 0 && example.status == 0)
-        finding.evidence.insert(u"isWarning", true);
+        finding.evidence.edit().logged.isWarning = true;
     // nginx names an upstream or a failed call if the trouble is not its own decision.
     if (const QByteArray text = index.services[example.service] == u"nginx" ? texts.text(finding.all.row) : "";
         text.contains(", request: ") && !text.contains("upstream") && !text.contains(" failed ("))
-        finding.evidence.insert(u"byProxy", true);
+        finding.evidence.edit().details.set({"byProxy", true});
     if (finding.basis == LogFinding::Basis::LastWords)
-        finding.evidence.insert(u"lastWords", true);
+        finding.evidence.edit().logged.isLastWords = true;
     if (finding.workedAt != 0)
-        finding.evidence.insert(u"recovered", true);
+        finding.evidence.edit().logged.hasRecovered = true;
     if (finding.code == Code::LogStartFailed && std::ranges::binary_search(problems.failedSetups, finding.all.row))
-        finding.evidence.insert(u"inSetup", true);
+        finding.evidence.edit().logged.isInSetup = true;
     // The usual remedy is for the product, which does not have this error.
     if (example.isAside() && finding.severity == Severity::Info) {
-        finding.evidence.remove(u"known");
-        finding.evidence.remove(u"reason");
+        finding.evidence.edit().logged.known = {};
+        finding.evidence.edit().said.reason = {};
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/PlainText.h"
 #include "health/parts/PartKind.h"
+#include "health/state/EvidenceJson.h"
 #include "logs/LogPattern.h"
 #include "redaction/Redaction.h"
 
@@ -49,25 +50,25 @@ QString withTellingLink(const QString &summary, const LogLine &line, const QByte
     return link == links.end() ? summary : u"%1 (%2)"_s.arg(summary, plainText(link->simplified(), 200));
 }
 
-void addAxes(const LogIndex &index, const LogEntry &entry, const LogLine &line, QJsonObject &evidence)
+void addAxes(const LogIndex &index, const LogEntry &entry, const LogLine &line, Evidence &evidence)
 {
     const LogFailure &axes = entry.axes;
     const KnownCause *cause = entry.known();
     if (entry.isEveryday() || axes.what().isIgnored)
         return;
     if (axes.feature != 0)
-        evidence.insert(u"feature", axes.what().id);
+        evidence.logged.feature = axes.what().id;
     if (entry.job != 0 && entry.level >= LogLine::Level::Error)
-        evidence.insert(u"job", plainText(QString::fromUtf8(line.job)));
+        evidence.logged.job = plainText(QString::fromUtf8(line.job));
     if (axes.reason != 0)
-        evidence.insert(u"reason", axes.why().id);
+        evidence.said.reason = axes.why().id;
     // A feature's settings cure neither a bug nor what it only suffers from.
     const bool isOwn = axes.part != 0 || !cause ||
                        (axes.reason != 0 && (cause->isEffect || (!cause->code && cause->meaning.isEmpty())));
     const QString settings =
         settingsFor(logFeatures()[axes.part == 0 ? axes.feature : axes.part], axes.why(), index.products[entry.node]);
     if (isOwn && !settings.isEmpty() && (axes.reason != 0 || entry.plugin == 0))
-        evidence.insert(u"logSettings", settings);
+        evidence.logged.settings = settings;
 }
 
 } // namespace
@@ -87,7 +88,7 @@ bool isFromContainer(const LogLine &line)
            });
 }
 
-QJsonObject logEvidence(const LogIndex &index, std::size_t row, LogTexts &texts)
+Evidence logEvidence(const LogIndex &index, std::size_t row, LogTexts &texts)
 {
     const KnownCause *cause = index[row].known();
     QJsonObject fields;
@@ -100,30 +101,30 @@ QJsonObject logEvidence(const LogIndex &index, std::size_t row, LogTexts &texts)
         line.subject = subjectBefore(index, row, line, texts);
     const LogReason &reason = index[row].axes.why();
     const bool isGeneral = cause && !cause->code && cause->meaning.isEmpty() && (cause->isLasting || cause->isTaken);
-    QJsonObject evidence{{u"logged"_s, withTellingLink(logSummary(line), line,
-                                                       isGeneral ? cause->any
-                                                       : reason.least == 1 && reason.id != u"certificate"
-                                                           ? reason.any
-                                                           : QByteArrayList{"had an error"})}};
+    Evidence evidence{.said = {.logged = withTellingLink(logSummary(line), line,
+                                                         isGeneral ? cause->any
+                                                         : reason.least == 1 && reason.id != u"certificate"
+                                                             ? reason.any
+                                                             : QByteArrayList{"had an error"})}};
     if (line.status >= 500)
-        evidence.insert(u"status"_s, line.status);
+        evidence.answer.status = line.status;
     addAxes(index, index[row], line, evidence);
-    evidence.insert(u"innermost"_s, innermostReason(line));
+    evidence.said.innermost = innermostReason(line);
     if (!cause)
         return evidence;
     const qint16 explained = cause->meaning.isEmpty() ? LogPhrases::of(line).explained : index[row].cause;
     const KnownCause &adviser = explained < 0 ? *cause : knownCauses()[std::size_t(explained)];
-    evidence.insert(u"known"_s, cause->isOfFeature ? cause->id : adviser.id);
+    evidence.logged.known = cause->isOfFeature ? cause->id : adviser.id;
     if (cause->isOfFeature && explained >= 0)
-        evidence.insert(u"alsoKnown"_s, adviser.id);
+        evidence.details.set({"alsoKnown", adviser.id});
     if (!cause->kind.isEmpty())
-        evidence.insert(u"kind"_s, cause->kind);
+        evidence.answer.kind = cause->kind;
     if (!cause->detail.isEmpty())
-        evidence.insert(u"detail"_s, cause->detail);
+        evidence.said.detail = cause->detail;
     const QByteArray words = QByteArrayList{line.subject, line.message.left(2000), line.error.left(2000)}.join('\n');
     if (const PartKind *part = partWith(&PartKind::causes, adviser.id); part && !part->instance.isEmpty())
-        evidence.insert(u"instance"_s, QRegularExpression(part->instance).match(QString::fromUtf8(words)).captured(1));
-    adviser.addValues(QString::fromUtf8(words), QString::fromUtf8(addressIn(words)), evidence);
+        evidence.subject.instance = QRegularExpression(part->instance).match(QString::fromUtf8(words)).captured(1);
+    addEvidence(evidence, adviser.valuesIn(QString::fromUtf8(words), QString::fromUtf8(addressIn(words))));
     return evidence;
 }
 

@@ -186,7 +186,8 @@ private:
             finding.isEnd = m_known.ports.contains(m_index.nodes[m_index[row].node]);
             finding.isOver = false;
             finding.severity = finding.isEnd ? Severity::Warning : Severity::Info;
-            finding.evidence = {{u"listensOn"_s, QString::number(port)}, {u"usualPort"_s, QString::number(usual)}};
+            finding.evidence =
+                Evidence{.host = {.listensOn = QString::number(port), .usualPort = QString::number(usual)}};
         }
     }
 
@@ -454,19 +455,19 @@ private:
     {
         const LogEntry &example = m_index[finding.all.row];
         const KnownCause *cause = example.known();
-        QJsonObject &evidence = finding.evidence = logEvidence(m_index, finding.all.row, m_texts);
+        Evidence &evidence = finding.evidence.edit() = logEvidence(m_index, finding.all.row, m_texts);
         if (finding.code == Code::LogKnownError && !(cause && cause->code) &&
             m_texts.line(finding.all.row).message.toLower().replace("plugins", "").contains("plugin"))
             finding.code = Code::LogPluginFailed;
         if (finding.code == Code::LogStartFailed && m_problems.stalls.contains(finding.all.row))
-            evidence.insert(u"step"_s, evidence.take(u"logged"));
+            evidence.step = std::exchange(evidence.said.logged, {});
         else if (finding.code == Code::LogPluginFailed && example.plugin != 0)
-            evidence.insert(u"plugin"_s, plainText(QString::fromUtf8(m_texts.line(finding.all.row).subject)));
+            evidence.subject.plugin = plainText(QString::fromUtf8(m_texts.line(finding.all.row).subject));
         else if (finding.code == Code::LogCrashed && example.form != LogLine::Form::Crash &&
                  example.form != LogLine::Form::System)
-            evidence.insert(u"exited"_s, true);
+            evidence.details.set({"exited", true});
         if (cause && cause->code && cause->code != finding.code)
-            evidence.insert(u"reasonCode"_s, codeName(*cause->code));
+            evidence.logged.reasonCode = *cause->code;
         if (finding.severity == Severity::Info)
             return;
         if (example.axes.why().id != u"login")
@@ -479,7 +480,7 @@ private:
         const LogEntry &example = m_index[finding.all.row];
         const bool hasNoRhythm = isOfSeldomUse(finding.code, example) && (example.job == 0 || finding.all.count < 3);
         if (quiet > (hasNoRhythm ? 7 * logtime::Day : Hour) && finding.severity != Severity::Info)
-            finding.evidence.insert(u"quietMs", quiet);
+            finding.evidence.edit().logged.quietMs = quiet;
         // Stray later entries do not keep an old period a warning.
         if (finding.isOver && quiet + std::max<qint64>(0, lastLogged(finding) - latestEnd(finding)) > 7 * logtime::Day)
             finding.severity = Severity::Info;
@@ -487,52 +488,56 @@ private:
             return;
         if (const int starts = m_periods.startsWith(finding.rows);
             starts > (finding.code == Code::LogRepeatedError ? 2 : 1))
-            finding.evidence.insert(u"atStarts", starts);
+            finding.evidence.edit().details.set({"atStarts", starts});
         else if (finding.code == Code::LogRepeatedError && m_periods.failedAtLastStart(finding.rows.back()))
-            finding.evidence.insert(u"atLastStart", true);
+            finding.evidence.edit().details.set({"atLastStart", true});
         if (example.axes.what().id == u"websocket")
-            finding.evidence.insert(u"attempts", finding.all.count + m_periods.successesDuring(finding.rows));
+            finding.evidence.edit().figures.attempts =
+                double(finding.all.count + m_periods.successesDuring(finding.rows));
     }
 
     void describe(LogFinding &finding)
     {
         const LogFinding::Part &all = finding.all;
-        QJsonObject &evidence = finding.evidence;
         if (finding.code == Code::LogRestartLoop)
-            evidence.insert(u"spanMs"_s, std::max<qint64>(all.last - all.first, 1000));
-        else if (finding.code != Code::LogEndedSuddenly && evidence.isEmpty())
+            finding.evidence.edit().details.set({"spanMs", std::max<qint64>(all.last - all.first, 1000)});
+        else if (finding.code != Code::LogEndedSuddenly && !finding.evidence)
             describeReason(finding);
+        Evidence &evidence = finding.evidence.edit();
         addFrequency(finding);
         if (lastLogged(finding) > all.last + Minute)
-            evidence.insert(u"later", logtime::textOf(lastLogged(finding)));
+            evidence.logged.later = logtime::utcOf(lastLogged(finding));
         if (latestEnd(finding) > all.last)
-            evidence.insert(u"nextStart", logtime::textOf(latestEnd(finding)));
+            evidence.logged.nextStart = logtime::utcOf(latestEnd(finding));
         if (finding.earlier != 0 && finding.earlier < all.first)
-            evidence.insert(u"earlier", logtime::textOf(finding.earlier));
+            evidence.logged.earlier = logtime::utcOf(finding.earlier);
         QStringList programs;
         for (const quint8 service : finding.services)
             programs.append(service == 0 ? m_index.products[m_index[all.row].node] : m_index.services[service]);
         if (!programs.isEmpty())
-            evidence.insert(u"programs", programs.join(u", "));
+            evidence.logged.programs = programs.join(u", ");
         const bool isProven =
             m_known.readAt != 0 || finding.workedAt != 0 || isEndingCode(finding.code) || isMended(finding);
-        if (finding.isOver)
-            evidence.insert(isProven ? u"over"_s : u"silent"_s, true);
+        if (finding.isOver && isProven)
+            evidence.isOver = true;
+        evidence.logged.isSilent = finding.isOver && !isProven;
         if (isMended(finding))
-            evidence.insert(u"readyAgain"_s, true);
+            evidence.details.set({"readyAgain", true});
         if (const QString service = serviceNameOf(m_index, m_index[all.row]); !service.isEmpty())
-            evidence.insert(u"program"_s, service);
+            evidence.logged.program = service;
         if (isFromContainer(m_texts.line(all.row)))
-            evidence.insert(u"inContainer"_s, true);
+            evidence.details.set({"inContainer", true});
         addLogExtent(m_index, m_problems, m_texts, finding);
-        evidence.insert(u"file"_s, m_index.files[m_index[all.row].file]);
-        evidence.insert(
-            u"line"_s,
-            plainText(QString::fromUtf8(m_texts.text(all.row)).section(u'\n', 0, 0).replace(u'\t', u' '), 1800));
-        evidence.insert(finding.code == Code::LogRestartLoop ? u"starts"_s : u"count"_s, all.count);
+        evidence.file = m_index.files[m_index[all.row].file];
+        evidence.logged.line =
+            plainText(QString::fromUtf8(m_texts.text(all.row)).section(u'\n', 0, 0).replace(u'\t', u' '), 1800);
+        if (finding.code == Code::LogRestartLoop)
+            evidence.details.set({"starts", all.count});
+        else
+            evidence.count = all.count;
         if (all.first != 0) {
-            evidence.insert(u"first"_s, logtime::textOf(all.first));
-            evidence.insert(u"last"_s, logtime::textOf(all.last));
+            evidence.logged.first = logtime::utcOf(all.first);
+            evidence.logged.last = logtime::utcOf(all.last);
         }
     }
 
@@ -547,7 +552,7 @@ private:
             --begin;
         LogFinding loop = findingOf(Code::LogRestartLoop, starts.subspan(begin), true);
         describe(loop);
-        finding.evidence.insert(u"restarts"_s, loop.evidence);
+        finding.evidence.edit().logged.restarts = loop.evidence;
     }
 
     const LogIndex &m_index;

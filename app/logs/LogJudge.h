@@ -38,7 +38,7 @@ struct LogFinding
     Severity severity = Severity::Warning;
     Part all = {};
     std::map<quint16, Part> nodes = {};
-    QJsonObject evidence = {};
+    EvidencePtr evidence = {};
     std::vector<std::size_t> rows = {};     ///< without those of findings that were joined to it
     std::vector<std::size_t> requests = {}; ///< the failed ones among those
     std::set<quint8> services = {};         ///< if several ended at once

@@ -3,6 +3,7 @@
 #include "logs/LogLeads.h"
 
 #include "base/PlainText.h"
+#include "health/state/EvidenceJson.h"
 #include "logs/LogEvidence.h"
 #include "logs/LogJoining.h"
 #include "logs/LogPattern.h"
@@ -87,11 +88,11 @@ public:
                                      {u"count"_s, qint64(lead->second->rows.size())}});
         }
         if (!lines.isEmpty())
-            finding.evidence.insert(u"leads", lines);
+            finding.evidence.edit().details.set({"leads", lines});
         if (finding.code == Code::LogDatabasePoolExhausted || finding.code == Code::LogDatabaseTimeout)
             addUnfinished(finding);
         if (finding.all.first - m_problems.stories[m_index[finding.all.row].node].first < Minute)
-            finding.evidence.insert(u"fromBeginning", true);
+            finding.evidence.edit().details.set({"fromBeginning", true});
     }
 
 private:
@@ -104,7 +105,7 @@ private:
         const bool isOfOther = entry.isSeldom() || (own.plugin != 0 && entry.plugin != own.plugin) || isOfPeer;
         // A setup's report has many lines, and others wait for what has ended.
         if (finding.isEnd &&
-            (entry.axes.why().isOfConnecting ? own.isOfDependency() : finding.evidence.contains(u"inSetup")))
+            (entry.axes.why().isOfConnecting ? own.isOfDependency() : finding.evidence->logged.isInSetup))
             return false;
         if (isEndOfService(entry))
             return entry.service != own.service && !entry.isAside() && !finding.isEnd;
@@ -133,19 +134,17 @@ private:
                                 : novelty.rows.size() < 3 || first.level < LogLine::Level::Error
                                     ? 10 * Minute
                                     : 3 * (last - first.at) / std::ssize(novelty.rows);
-        return first.at <= finding.all.first + (finding.evidence.contains(u"isWarning") ? 30'000 : 2000) &&
+        return first.at <= finding.all.first + (finding.evidence->logged.isWarning ? 30'000 : 2000) &&
                finding.all.first - last <= patience;
     }
 
     bool takeReason(LogFinding &finding, const Novelty &novelty)
     {
         const LogEntry &entry = m_index[novelty.rows.front()];
-        if (!finding.evidence.contains(u"onlyStatus") || !novelty.sharesRequests || !isTrouble(entry))
+        if (!finding.evidence->logged.hasOnlyStatus || !novelty.sharesRequests || !isTrouble(entry))
             return false;
-        const QJsonObject reason = logEvidence(m_index, novelty.rows.front(), m_texts);
-        for (auto each = reason.begin(); each != reason.end(); ++each)
-            finding.evidence.insert(each.key(), each.value());
-        finding.evidence.remove(u"onlyStatus");
+        addEvidence(finding.evidence.edit(), evidenceJson(logEvidence(m_index, novelty.rows.front(), m_texts)));
+        finding.evidence.edit().logged.hasOnlyStatus = false;
         for (LogFinding &other : m_findings) {
             if (other.code == Code::LogRepeatedError && m_index[other.all.row].pattern == entry.pattern &&
                 other.all.last >= finding.all.first && other.all.first <= finding.all.last)
@@ -162,11 +161,11 @@ private:
         const LogEntry &entry = m_index[novelty.rows.front()];
         const bool isIt =
             entry.level == LogLine::Level::Warning && novelty.rows.size() >= 3 && all.count >= 3 && !finding.isEnd &&
-            !finding.evidence.contains(u"warning") && (entry.service == own.service || own.status >= 500) &&
+            !finding.evidence->logged.warning && (entry.service == own.service || own.status >= 500) &&
             (!entry.known() || entry.cause != own.cause) && std::abs(entry.at - all.first) <= 2 * Minute &&
             all.last - m_index[novelty.rows.back()].at <= std::max(2 * Minute, (all.last - all.first) / 4);
         if (isIt)
-            finding.evidence.insert(u"warning", logSummary(m_texts.line(novelty.rows.back())));
+            finding.evidence.edit().logged.warning = logSummary(m_texts.line(novelty.rows.back()));
         return isIt;
     }
 
@@ -179,8 +178,8 @@ private:
             const LogEntry &entry = m_index[row];
             if (files.insert(entry.file).second && entry.at < finding.all.first && entry.event == RunEvent::None &&
                 m_problems.storyOf(entry).moments.empty() && m_texts.line(row).message.trimmed().endsWith("..."))
-                finding.evidence.insert(u"unfinished",
-                                        plainText(QString::fromUtf8(m_texts.line(row).message).simplified(), 200));
+                finding.evidence.edit().details.set(
+                    {"unfinished", plainText(QString::fromUtf8(m_texts.line(row).message).simplified(), 200)});
         }
     }
 

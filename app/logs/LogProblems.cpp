@@ -296,7 +296,7 @@ private:
             return 0;
         const auto [known, isNew] = m_instances.try_emplace(m_instances.size() < 2000 ? entry.digest : entry.pattern);
         if (isNew)
-            known->second = quint16(qHash(logEvidence(m_index, row, m_texts).value(u"instance").toString()));
+            known->second = quint16(qHash(*logEvidence(m_index, row, m_texts).subject.instance));
         return known->second;
     }
 

@@ -68,7 +68,7 @@ std::vector<std::pair<ServerQuote, quint32>> LogQuotes::ranked(const std::vector
     std::ranges::stable_sort(all, ranksBefore, [](const auto &each) -> const ServerQuote & { return each.first; });
     all.resize(std::min(all.size(), MostQuotedGroups));
     for (auto &[quote, row] : all) {
-        quote.text = logEvidence(m_index, row, m_texts).value(u"logged").toString();
+        quote.text = *logEvidence(m_index, row, m_texts).said.logged;
         quote.since = logtime::utcOf(m_index[row].at);
         quote.reason = reasonDigest(m_texts.line(row));
     }
@@ -132,7 +132,7 @@ QJsonObject LogQuotes::counted(quint16 node, qint64 now)
     }
     QJsonArray groups;
     for (const auto &[quote, row] : ranked(lately)) {
-        const QJsonObject evidence = logEvidence(m_index, row, m_texts);
+        const Evidence evidence = logEvidence(m_index, row, m_texts);
         const KnownCause *cause = m_index[row].known();
         const Code code = m_index[row].plugin != 0 ? Code::LogPluginFailed
                           : cause && cause->code   ? *cause->code

@@ -58,7 +58,7 @@ public:
         const LogLine failed = texts.line(part.row);
         // The most exact name that the failure gives.
         const QString name =
-            logEvidence(m_index, part.row, texts)[u"instance"].toString(QString::fromUtf8(failed.subject));
+            logEvidence(m_index, part.row, texts).subject.instance.valueOr(QString::fromUtf8(failed.subject));
         const QByteArrayView address = addressIn(failed.error.isEmpty() ? failed.message : failed.error);
         const QString kind = entry.axes.part != 0 ? logFeatures()[entry.axes.part].id : QString::fromUtf8(address);
         const QRegularExpression named(

@@ -37,7 +37,7 @@ bool awaitsPerson(const Incident &incident)
 {
     return incident.severity == Severity::Unknown &&
            (incident.code == Code::SecretUntrusted ||
-            (incident.code == Code::SelfPath && incident.evidence[u"unsent"].toBool()));
+            (incident.code == Code::SelfPath && incident.evidence->answer.isUnsent));
 }
 
 /// Whether everything is well again, although incidents only close after a while.
@@ -176,7 +176,7 @@ void Notifier::takeOpen(ClusterKey key, Cluster &cluster, const Incident &incide
         return;
     }
     const bool isWorse = isKnown && hasWorsened(before->second, incident);
-    const bool hasNewCause = isKnown && (incident.evidence.value(u"log") != before->second.evidence.value(u"log") ||
+    const bool hasNewCause = isKnown && (incident.evidence->log != before->second.evidence->log ||
                                          incident.problem != before->second.problem);
     cluster.known[incident.id] = incident;
     if (incident.isFlapping) {

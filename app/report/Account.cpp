@@ -156,7 +156,7 @@ private:
     {
         const DiagnosisPtr diagnosis = present && m_case.isOngoing() ? diagnosisOf(*present) : nullptr;
         const Problem *problem = diagnosis ? problemOf(m_incident, *present->file, *diagnosis) : nullptr;
-        ProblemStory story = problem ? storyOf(*present, *problem, m_wording) : storyFrom(m_incident.problem);
+        ProblemStory story = problem ? storyOf(*present, *problem, m_wording) : m_incident.problem.story();
         const QString cause = problem ? story.sentence : incidentSentence(m_incident, m_wording);
         story.sentence =
             m_case.isOngoing()
@@ -189,7 +189,7 @@ private:
         QDateTime lastUntold;
         for (const Incident *each : all) {
             const auto isAlike = [each](const Incident *other) {
-                return other->code == each->code && subjectOf(other->evidence) == subjectOf(each->evidence) &&
+                return other->code == each->code && other->evidence->subject == each->evidence->subject &&
                        std::abs(other->openedAt.secsTo(each->openedAt)) < 15;
             };
             if (told.size() == Most || std::ranges::any_of(told, isAlike)) {

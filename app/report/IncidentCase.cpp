@@ -3,8 +3,8 @@
 #include "report/IncidentCase.h"
 #include "base/Utc.h"
 #include "diagnosis/ProblemWording.h"
-#include "health/catalogue/Entry.h"
 #include "health/wording/Phrases.h"
+#include "report/FormerCases.h"
 #include <map>
 
 namespace rollcall {
@@ -29,42 +29,32 @@ qint64 deepestCause(const Incident &incident, const std::map<qint64, const Incid
     return incident.id; // they explain each other
 }
 
-/// A lock may show on a replica first, and only then on the primary that holds it.
-bool continuesLock(const IncidentCase &later, const IncidentCase &earlier)
+void findUnwatched(IncidentCase &of, const std::vector<UptimeSpan> &uptime)
 {
-    const QJsonValue problem = later.incident.problem[u"id"];
-    return later.incident.key.isEmpty() && later.incident.code == Code::DatabaseBlocked &&
-           earlier.incident.code == later.incident.code && problem.isString() &&
-           problem == earlier.incident.problem[u"id"] && !earlier.isOngoing() &&
-           std::abs(earlier.goneAt().secsTo(later.incident.openedAt)) < 30;
-}
-
-} // namespace
-
-void IncidentCase::findUnwatched(const std::vector<UptimeSpan> &uptime)
-{
-    unwatched.clear();
+    const Incident &incident = of.incident;
     // A recorder's history may have moved its ends since.
     const qint64 first = incident.openedAt.toMSecsSinceEpoch();
     const qint64 last =
-        (isOngoing()
-             ? end()
-             : std::max(goneAt(), incident.interruptions.empty() || !incident.lastSeenAt.isValid()
-                                      ? QDateTime()
-                                      : QDateTime::fromMSecsSinceEpoch(incident.interruptions.back().second, Utc)))
+        (of.isOngoing()
+             ? of.end()
+             : std::max(of.goneAt(), incident.interruptions.empty() || !incident.lastSeenAt.isValid()
+                                         ? QDateTime()
+                                         : QDateTime::fromMSecsSinceEpoch(incident.interruptions.back().second, Utc)))
             .toMSecsSinceEpoch();
     for (const auto &[from, to] : incident.interruptions)
         std::ranges::copy_if(unwatchedWithin(uptime, std::max(from, first), std::min(to, last)),
-                             std::back_inserter(unwatched),
+                             std::back_inserter(of.unwatched),
                              [](const auto &gap) { return gap.second - gap.first > 30'000; });
-    if (!isOngoing() || incident.course.empty())
+    if (!of.isOngoing() || incident.course.empty())
         return;
     // An interruption is stored only with the incident's next change.
     const qint64 known = std::max(incident.course.back().at.toMSecsSinceEpoch(),
                                   incident.interruptions.empty() ? first : incident.interruptions.back().second);
-    std::ranges::copy_if(unwatchedWithin(uptime, known, last), std::back_inserter(unwatched),
+    std::ranges::copy_if(unwatchedWithin(uptime, known, last), std::back_inserter(of.unwatched),
                          [last](const auto &gap) { return gap.second < last && gap.second - gap.first > 120'000; });
 }
+
+} // namespace
 
 std::vector<const Incident *> IncidentCase::all() const
 {
@@ -78,7 +68,7 @@ std::vector<const Incident *> IncidentCase::all() const
 
 QString IncidentCase::headline() const
 {
-    return incident.problem.value(u"headline").toString(asHeadline(incident.message));
+    return incident.problem.headline.isEmpty() ? asHeadline(incident.message) : incident.problem.headline;
 }
 
 Severity IncidentCase::severity() const
@@ -93,8 +83,8 @@ UserImpact IncidentCase::worstImpact() const
 {
     UserImpact worst;
     for (const Incident *each : all()) {
-        if (UserImpact impact = userImpactFrom(each->problem[u"impact"].toObject()); impact.level > worst.level)
-            worst = std::move(impact);
+        if (const std::optional<UserImpact> &impact = each->problem.impact; impact && impact->level > worst.level)
+            worst = *impact;
     }
     for (const Harm &harm : incident.harms)
         worst.level = std::max(worst.level, harm.span.level == UptimeSpan::Level::Outage ? UserImpact::Level::Outage
@@ -104,7 +94,7 @@ UserImpact IncidentCase::worstImpact() const
 
 QStringList IncidentCase::blamed() const
 {
-    const QStringList names = namesIn(incident.problem[u"nodes"]) + namesIn(incident.problem[u"databases"]);
+    const QStringList names = incident.problem.nodes + incident.problem.databases;
     return names.isEmpty() ? incident.targets : names;
 }
 
@@ -115,14 +105,7 @@ bool IncidentCase::isOngoing() const
 
 QDateTime IncidentCase::begin() const
 {
-    // Up to 0.4.0, each finding had its own start. One that is much older than the cause was there without it.
-    QDateTime first = incident.openedAt;
-    for (const Incident &effect : effects) {
-        if (incident.key.isEmpty() &&
-            (effect.openedAt.secsTo(incident.openedAt) <= 600 || entryOf(effect.code).stageOf == StageOf::Leak))
-            first = std::min(first, effect.openedAt);
-    }
-    return first;
+    return firstSignAt.isValid() ? firstSignAt : incident.openedAt;
 }
 
 QDateTime IncidentCase::goneAt() const
@@ -134,10 +117,7 @@ QDateTime IncidentCase::end() const
 {
     if (isOngoing())
         return std::max(knownUntil, incident.course.empty() ? incident.openedAt : incident.course.back().at);
-    if (!incident.key.isEmpty())
-        return incident.lastSeenAt.isValid() ? std::max(incident.openedAt, incident.lastSeenAt) : goneAt();
-    const bool isUnseen = !unwatched.empty() && unwatched.back().second >= goneAt().toMSecsSinceEpoch() - 2000;
-    return isUnseen ? QDateTime::fromMSecsSinceEpoch(unwatched.back().first, Utc) : goneAt();
+    return incident.lastSeenAt.isValid() ? std::max(incident.openedAt, incident.lastSeenAt) : goneAt();
 }
 
 qint64 IncidentCase::shownFrom() const
@@ -150,7 +130,8 @@ qint64 IncidentCase::shownTo() const
     return end().toMSecsSinceEpoch() + marginOf(*this);
 }
 
-std::vector<IncidentCase> casesOf(const std::vector<Incident> &incidents)
+std::vector<IncidentCase> casesOf(const std::vector<Incident> &incidents, const std::vector<UptimeSpan> &uptime,
+                                  const QDateTime &knownUntil)
 {
     std::map<qint64, const Incident *> all;
     for (const Incident &incident : incidents)
@@ -165,13 +146,11 @@ std::vector<IncidentCase> casesOf(const std::vector<Incident> &incidents)
     std::vector<IncidentCase> cases;
     cases.reserve(byRoot.size());
     for (auto &[id, each] : byRoot) {
-        if (!cases.empty() && continuesLock(each, cases.back())) {
-            for (const Incident *earlier : cases.back().all())
-                each.effects.push_back(*earlier);
-            cases.pop_back();
-        }
+        each.knownUntil = knownUntil;
+        findUnwatched(each, uptime);
         cases.push_back(std::move(each));
     }
+    convertFormerCases(cases);
     std::ranges::stable_sort(cases, std::greater(), [](const IncidentCase &each) {
         return std::pair(each.begin().toSecsSinceEpoch(), each.severity());
     });

@@ -21,10 +21,9 @@ struct IncidentCase
     SeriesAnswer series = {};           ///< may cover more than the incident
     ClusterStatePtr during = {};        ///< the cluster at one moment of it; null if those answers are not kept
 
-    std::vector<std::pair<qint64, qint64>> unwatched = {}; ///< see findUnwatched()
+    std::vector<std::pair<qint64, qint64>> unwatched = {}; ///< the parts of its interruptions that no watch covered
+    QDateTime firstSignAt = {};                            ///< only if an effect was there before its incident
 
-    /// Keeps those parts of the incident's interruptions that no watch covered.
-    void findUnwatched(const std::vector<UptimeSpan> &uptime);
     /// Its incident, then its effects.
     std::vector<const Incident *> all() const;
     /// As it was announced, in English.
@@ -47,7 +46,8 @@ struct IncidentCase
     qint64 shownTo() const;
 };
 
-/// One case for each cause, with only `incident` and `effects` filled in; newest first.
-std::vector<IncidentCase> casesOf(const std::vector<Incident> &incidents);
+/// One case for each cause, newest first, with what the incidents and the watched time tell.
+std::vector<IncidentCase> casesOf(const std::vector<Incident> &incidents, const std::vector<UptimeSpan> &uptime = {},
+                                  const QDateTime &knownUntil = {});
 
 } // namespace rollcall

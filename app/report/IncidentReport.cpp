@@ -157,7 +157,8 @@ private:
                                 {row.time}});
             return m_out.table({u"Activity"_s, u"At its worst"_s, u"Attempts"_s, u"Failed"_s, u"Mean time"_s}, rows);
         }
-        if (const QString titles = activityTitles(m_incident.problem[u"activities"].toArray()); !titles.isEmpty())
+        if (const QString titles = activityTitles(QJsonArray::fromStringList(*m_incident.problem.activities));
+            !titles.isEmpty())
             return m_out.paragraph({u"It affected: %1."_s.arg(titles)});
         m_out.paragraph({u"No impact on users was recorded for this incident, which does not rule one out."_s});
         if (m_case.during)

@@ -7,7 +7,6 @@
 #include "history/HistoryFolders.h"
 #include "history/StoredHistory.h"
 #include "history/samples/SampleFile.h"
-#include "redaction/TypedSecrets.h"
 #include "report/IncidentCharts.h"
 #include "report/ReplayedHistory.h"
 #include "watch/replay/ShortReplay.h"
@@ -159,12 +158,10 @@ void IncidentSource::endBy(const QDateTime &now, const std::vector<Incident> &in
 
 void IncidentSource::setCases(const std::vector<Incident> &incidents)
 {
-    m_cases = casesOf(incidents);
+    m_cases = casesOf(incidents, m_uptime, m_end);
     for (IncidentCase &each : m_cases) {
         each.cluster = m_cluster;
-        each.knownUntil = m_end;
         each.isReplayed = m_isRecording;
-        each.findUnwatched(m_uptime);
     }
 }
 
@@ -239,10 +236,6 @@ PeriodInput IncidentSource::period(qint64 from, qint64 to, const Wording &wordin
             windows = std::move(stored).value();
     }
     input.maintenance = lastOccurrences(windows, from, to);
-    for (MaintenanceWindow &window : input.maintenance) { // 0.5.0 stored them as they were typed
-        window.reason = withoutTypedSecrets(window.reason);
-        window.notice = noticeWithoutSecrets(window.notice);
-    }
     for (const IncidentCase &each : m_cases) {
         if (each.begin().toMSecsSinceEpoch() > to || each.end().toMSecsSinceEpoch() < from)
             continue;

@@ -30,7 +30,7 @@ namespace {
 /// Wording refers to targets by their place in a cluster file, so this makes one up.
 struct StoredFinding
 {
-    StoredFinding(const Incident &incident, const QStringList &targets, const QJsonObject &evidence)
+    StoredFinding(const Incident &incident, const QStringList &targets, const EvidencePtr &evidence)
         : finding{incident.code, incident.severity, {}, evidence, incident.openedAt}
     {
         for (const QString &name : targets) {
@@ -40,7 +40,7 @@ struct StoredFinding
             file.nodes.emplace_back().name = name;
         }
         // Also keeps a sentence from speaking of all nodes.
-        file.nodes.emplace_back().name = evidence[u"log"][u"node"].toString(u"?"_s);
+        file.nodes.emplace_back().name = evidence->log->node.valueOr(u"?"_s);
         if (targets.contains(u"proxy")) {
             file.publicUrl = QUrl(u"http://proxy"_s);
             finding.targets.push_back(file.proxyId());
@@ -66,7 +66,7 @@ QString pastOfPart(const FindingText &finding, const PartKind &part, bool isOfSo
 /// Empty if no look at a machine showed why it gave no answer.
 QString pastOnMachine(const FindingText &finding)
 {
-    const QJsonValue seen = finding.evidence()[FirstCauseKey];
+    const QJsonValue seen = finding.evidence()[u"firstCause"];
     if (const QByteArray past =
             seen[u"hostCause"].isString() ? serviceStateMeaning(seen[u"hostCause"].toString(), true) : QByteArray();
         !past.isEmpty())
@@ -87,31 +87,30 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
     const std::vector<TargetId> &targets = stored.finding.targets;
     const Argument nodes{"nodes", phrases.names(targets, 3)};
     if (isStarved(stored.finding))
-        return phrases.say({incident.evidence[StarvedKey] == "cpu"_L1
+        return phrases.say({incident.evidence->starvedOf == "cpu"_L1
                                 ? QT_TRANSLATE_NOOP("Wording", "{nodes} was starved of CPU")
-                            : incident.evidence[StarvedKey] == "memory"_L1
+                            : incident.evidence->starvedOf == "memory"_L1
                                 ? QT_TRANSLATE_NOOP("Wording", "{nodes} was starved of memory")
                                 : QT_TRANSLATE_NOOP("Wording", "{nodes} was slow at everything")},
                            {nodes});
-    const std::optional<Finding> logged = loggedCause(stored.file, incident.evidence);
+    const std::optional<Finding> logged = loggedCause(stored.file, *incident.evidence);
     const bool isLogged = logged && logged->targets == targets && !isOver(*logged) && entryOf(logged->code).past.one &&
                           logged->code != Code::LogRepeatedError;
     const Entry &entry = entryOf(isLogged ? logged->code : incident.code);
     const FindingText finding(phrases, stored.finding, targets, 3);
-    const PartKind *part = partNamed(incident.problem[u"parts"][0].toString(u"?"_s));
-    QJsonValue log = incident.evidence[u"log"];
+    const PartKind *part = incident.problem.part.isEmpty() ? nullptr : partNamed(incident.problem.part);
+    EvidencePtr log = incident.evidence->log->evidence;
     for (const Incident &each : incident.effects) { // it may have begun with the errors of those requests
-        if (log.isUndefined() && each.code == Code::LogRepeatedError && each.evidence.contains(u"onlyRoutes"))
+        if (!log && each.code == Code::LogRepeatedError && each.evidence->logged.onlyRoutes)
             log = each.evidence;
     }
-    const QString words =
-        log[u"known"].isString() ? Wording::plain(log[u"innermost"].toString().section(u": "_s, -1), 80) : QString();
+    const QString words = log->logged.known ? Wording::plain(log->said.innermost->section(u": "_s, -1), 80) : QString();
     const bool isRepeated = incident.code == Code::LogRepeatedError;
     if (part &&
         (incident.code == Code::ComponentFailed || incident.code == Code::ErrorsHigh || isOfActivity(incident.code) ||
          isRepeated || (familyOf(incident.code) == Family::Logs && !entry.past.one))) {
         const QString why = partCause(phrases, stored.finding, true);
-        const bool isOfSome = !incident.problem[u"nodes"].toArray().isEmpty();
+        const bool isOfSome = !incident.problem.nodes.isEmpty();
         if (why.isEmpty() && isLogged && logged->code != Code::LogKnownError)
             return finding.say(entry.past, entry.past.many ? finding.count() : -1);
         if (why.isEmpty())
@@ -120,13 +119,13 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
     }
     if (isRepeated && followsLoss && finding.has(u"innermost"))
         return finding.word(u"innermost");
-    if (incident.evidence[u"reason"] == "expired"_L1 && familyOf(incident.code) == Family::Certificates)
+    if (incident.evidence->said.reason == "expired"_L1 && familyOf(incident.code) == Family::Certificates)
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the certificate of {nodes} had expired")});
     if (incident.code == Code::UpgradeHeld && finding.has(u"version"))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the upgrade to {version} was put on hold")});
     if (const QString seen = isLogged ? QString() : pastOnMachine(finding); !seen.isEmpty())
         return seen;
-    if (incident.code == Code::NodeUnreachable && !isLogged && !targets.empty() && !isSeenDown(incident.evidence))
+    if (incident.code == Code::NodeUnreachable && !isLogged && !targets.empty() && !isSeenDown(*incident.evidence))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "no answer from {nodes}")});
     if (incident.code == Code::ProbeFailed && finding.has(u"activity"))
         return finding.say({QT_TRANSLATE_NOOP("Wording", "the login page gave {got} on {nodes}")});
@@ -146,13 +145,12 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
 /// `loss` and `cause` are clauses, and not empty.
 QString lossWithCause(const Phrases &phrases, const Incident &incident, const QString &loss, const QString &cause)
 {
-    const QJsonObject &evidence = incident.evidence;
-    const QString version = Wording::plain(evidence[u"version"].toString(), 40);
+    const Evidence &evidence = *incident.evidence;
+    const QString version = Wording::plain(*evidence.version, 40);
     const Arguments arguments{{"clause", loss}, {"why", cause}, {"version", version}};
     if (loss == phrases.text({QT_TRANSLATE_NOOP("Wording", "an outage")}))
         return phrases.say({QT_TRANSLATE_NOOP("Wording", "outage: {why}")}, arguments);
-    if (incident.code == Code::UpgradeHeld && !version.isEmpty() && !evidence.contains(u"ofOld") &&
-        !evidence.contains(u"atProxy"))
+    if (incident.code == Code::UpgradeHeld && !version.isEmpty() && !evidence.work.isOfOld && !evidence.work.isAtProxy)
         return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause} on {version}")}, arguments);
     return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")}, arguments);
 }
@@ -161,7 +159,7 @@ QString pastLoss(const Phrases &phrases, const Finding &loss)
 {
     const QJsonObject &row = activityOf(loss)->row;
     const bool isSlow = loss.code == Code::ActivitySlow;
-    const bool isPartly = !loss.evidence[u"most"].toBool() && row.contains(u"afterPartly");
+    const bool isPartly = loss.evidence->users.doMostFail != true && row.contains(u"afterPartly");
     const QByteArray own = row[isSlow     ? "afterSlow"_L1
                                : isPartly ? "afterPartly"_L1
                                           : "afterFailing"_L1]
@@ -190,7 +188,7 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
     const Phrases phrases(wording.language(), nullptr);
     const UserImpact worst = of.worstImpact();
     // While several problems end, an effect may be filed under another one. The stored problem knows its own.
-    const QJsonValue own = of.incident.problem[u"activities"];
+    const Stated<QStringList> &own = of.incident.problem.activities;
     std::vector<Finding> findings;
     const auto isHarmed = [&of](const Activity &activity) {
         return std::ranges::any_of(of.incident.harms, [&activity](const Harm &each) {
@@ -199,17 +197,17 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
     };
     for (const Harm &harm : of.incident.harms) {
         if (activityNamed(harm.subject) && (harm.isOpen || !of.isOngoing()))
-            findings.push_back(
-                {Code::ActivityFailing,
-                 Severity::Warning,
-                 {},
-                 {{u"activity"_s, harm.subject}, {u"most"_s, harm.span.level == UptimeSpan::Level::Outage}},
-                 of.end().addDays(1)});
+            findings.push_back({Code::ActivityFailing,
+                                Severity::Warning,
+                                {},
+                                Evidence{.subject = {.activity = harm.subject},
+                                         .users = {.doMostFail = harm.span.level == UptimeSpan::Level::Outage}},
+                                of.end().addDays(1)});
     }
     for (const Incident *each : of.all()) {
         Finding finding{each->code, each->severity, {}, each->evidence, each->openedAt};
         const Activity *activity = activityOf(finding);
-        if (!activity || (of.incident.feltSeconds() < 0 ? own == QJsonArray() : !isHarmed(*activity)) ||
+        if (!activity || (of.incident.feltSeconds() < 0 ? own == QStringList() : !isHarmed(*activity)) ||
             (of.isOngoing() && !each->isOpen()))
             continue;
         // The last evidence is that of the recovery.
@@ -217,18 +215,18 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
             return row[u"id"] == activity->id && row[u"failedShare"].toDouble() >= 0.9;
         };
         if (!of.isOngoing() && each->code != Code::ActivitySlow &&
-            ((each->first && each->first->evidence[u"most"].toBool()) ||
+            ((each->first && each->first->evidence->users.doMostFail == true) ||
              std::any_of(worst.activities.begin(), worst.activities.end(), wasMost)))
-            finding.evidence[u"most"] = true;
+            finding.evidence.edit().users.doMostFail = true;
         findings.push_back(std::move(finding));
     }
     for (const QJsonValue row : worst.activities) {
         const bool isSlow = row[u"state"] == "slow"_L1;
-        if (!of.isOngoing() && own.toArray().contains(row[u"id"]) && (isSlow || row[u"state"] == "failing"_L1))
+        if (!of.isOngoing() && own->contains(row[u"id"].toString()) && (isSlow || row[u"state"] == "failing"_L1))
             findings.push_back({isSlow ? Code::ActivitySlow : Code::ActivityFailing,
                                 Severity::Warning,
                                 {},
-                                {{u"activity"_s, row[u"id"]}},
+                                Evidence{.subject = {.activity = row[u"id"].toString()}},
                                 of.end()});
     }
     // The first reading of an outage also has the successes from before it.
@@ -239,7 +237,7 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
     }
     for (Finding &each : findings) {
         if (away > 0 && away > 500 * of.incident.feltSeconds())
-            each.evidence[u"most"] = true;
+            each.evidence.edit().users.doMostFail = true;
     }
     QStringList losses;
     while (const Finding *loss = leadingLoss({&findings})) {
@@ -269,10 +267,9 @@ QString incidentTitle(const IncidentCase &of, const Wording &wording)
     QString title = !cause.isEmpty() ? cause : !loss.isEmpty() ? loss : vague;
     if (!cause.isEmpty() && !loss.isEmpty() && loss != vague)
         title = lossWithCause(phrases, incident, loss, cause);
-    if (const QJsonValue change = incident.evidence[ChangeKey]; change.isObject())
-        title = blamedOnChange(phrases, loss.isEmpty() || loss == vague ? title : loss, change.toObject(),
-                               ChangeDetail::Name);
-    if (incident.evidence[u"madeUp"].toBool())
+    if (const auto &change = incident.evidence->change)
+        title = blamedOnChange(phrases, loss.isEmpty() || loss == vague ? title : loss, *change, ChangeDetail::Name);
+    if (FindingText(phrases, stored.finding, stored.finding.targets).has(u"madeUp"))
         title = phrases.say({QT_TRANSLATE_NOOP("Wording", "{title} (made up)")}, {{"title", title}});
     return asHeadline(phrases.sentence({title}), 160);
 }

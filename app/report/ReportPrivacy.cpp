@@ -4,6 +4,7 @@
 
 #include "diagnosis/KnownServers.h"
 #include "document/ReportWriter.h"
+#include "health/state/EvidenceJson.h"
 #include "redaction/PeopleFilter.h"
 #include "redaction/Redaction.h"
 #include "redaction/ServerNames.h"
@@ -14,9 +15,9 @@ namespace {
 
 QStringList serversOf(const Incident &incident)
 {
-    QStringList servers = incident.targets + knownServers(incident.code, incident.evidence);
+    QStringList servers = incident.targets + knownServers(incident.code, *incident.evidence);
     if (incident.first)
-        servers << knownServers(incident.code, incident.first->evidence);
+        servers << knownServers(incident.code, *incident.first->evidence);
     for (const HistoryEvent &change : incident.changes)
         servers << addressesOfServers(change.facts);
     for (const Incident &effect : incident.effects)
@@ -45,11 +46,14 @@ void hideSecretsAndPeople(ReportWriter &out, const QStringList &servers)
 Incident withoutPeople(Incident incident)
 {
     PeopleFilter filter(serversOf(incident));
-    incident.evidence = filter.json(incident.evidence).toObject();
-    incident.problem = filter.json(incident.problem).toObject();
+    const auto filtered = [&filter](const EvidencePtr &evidence) {
+        return evidenceFrom(filter.json(evidenceJson(*evidence)).toObject());
+    };
+    incident.evidence = filtered(incident.evidence);
+    incident.problem = problemSummaryFrom(filter.json(toJson(incident.problem)).toObject());
     incident.message = filter.text(incident.message);
     if (incident.first) {
-        incident.first->evidence = filter.json(incident.first->evidence).toObject();
+        incident.first->evidence = filtered(incident.first->evidence);
         incident.first->message = filter.text(incident.first->message);
     }
     for (Incident &effect : incident.effects)

@@ -35,7 +35,7 @@ void keepRecent(LogIndex &index, const ClusterState &state, qint64 now)
 /// One burst, or what was there before the watch, wakes nobody.
 bool recurs(const LogIndex &index, const LogFinding &finding, qint64 watchedSince)
 {
-    const bool isUsual = isOfOneRequest(finding.code, finding.evidence);
+    const bool isUsual = isOfOneRequest(finding.code, *finding.evidence);
     const qint64 from = std::max(watchedSince, isUsual ? finding.all.last - 2 * logtime::Minute : 0);
     const qint64 least = isUsual ? 10 : 3;
     if (finding.all.first > from) // its rows lack those of the findings that it has joined
@@ -67,9 +67,9 @@ bool isBackground(const LogIndex &index, const LogFinding &finding)
 qint64 longestPause(const LogIndex &index, const LogFinding &finding)
 {
     const LogEntry &example = index[finding.all.row];
-    if (const PartKind *part = PartSubject::of(finding.code, finding.evidence).type)
+    if (const PartKind *part = PartSubject::of(finding.code, *finding.evidence).type)
         return part->isOptional && part->kind != u"database" ? DoubtfulSilence : 0;
-    if (example.status != 0 || !finding.requests.empty() || logTopicOf(finding.code, finding.evidence) == LinksTopic)
+    if (example.status != 0 || !finding.requests.empty() || logTopicOf(finding.code, *finding.evidence) == LinksTopic)
         return 0;
     return example.isSeldom() ? DoubtfulSilence : 5 * logtime::Minute;
 }
@@ -88,30 +88,33 @@ qint64 countedSuccessOf(const PartKind &part, const QString &node, const Cluster
 }
 
 /// Without what changes with each reading.
-QJsonObject alarmEvidence(const LogIndex &index, const LogFinding &finding, const ClusterState &state)
+LoggedFinding alarmOf(const LogIndex &index, const LogFinding &finding, const ClusterState &state)
 {
-    QJsonObject evidence = liveEvidence(index, finding, state);
-    for (const QStringView key : {u"line", u"last", u"later", u"over", u"quietMs"})
-        evidence.remove(key);
+    LoggedFinding alarm = liveFinding(index, finding, state);
+    Evidence &evidence = alarm.evidence.edit();
+    evidence.logged.line = {};
+    evidence.logged.last = evidence.logged.later = {};
+    evidence.logged.quietMs = {};
+    evidence.isOver.reset();
     const QString digest = reasonDigest(LogTexts(index).line(finding.all.row));
     const PartKind *part = PartSubject::of(finding.code, evidence).type;
     if (part)
-        evidence.insert(u"name", part->kind); // several parts share a code
+        evidence.subject.name = part->kind; // several parts share a code
     else if (finding.code == Code::LogRepeatedError || finding.code == Code::LogKnownError)
-        evidence.insert(u"name", digest);
-    evidence.insert(u"digest", digest);
-    evidence.insert(u"at", logtime::textOf(finding.all.first));
-    return evidence;
+        evidence.subject.name = digest;
+    evidence.logged.digest = digest;
+    evidence.at = logtime::utcOf(finding.all.first);
+    return alarm;
 }
 
-bool predates(const QJsonObject &told, qint64 excused)
+bool predates(const LoggedFinding &told, qint64 excused)
 {
-    return told[u"code"] == codeName(Code::LogRepeatedError) && isOlderMatter(Code::LogRepeatedError, told, excused);
+    return isOlderMatter(told.code, *told.evidence, excused);
 }
 
-bool isCriticalAlarm(const QJsonObject &told)
+bool isCriticalAlarm(const LoggedFinding &told)
 {
-    return told[u"severity"] == "critical"_L1;
+    return told.severity == Severity::Critical;
 }
 
 } // namespace
@@ -168,9 +171,10 @@ void LogAlarms::dropSettled(LogIndex &index, const std::vector<LoggedAttempt> &a
 
 void LogAlarms::raise(const LogIndex &index, const LogFinding &finding, const ClusterState &state, Alarms &before)
 {
-    const QJsonObject evidence = alarmEvidence(index, finding, state);
+    const LoggedFinding now = alarmOf(index, finding, state);
+    const Evidence &evidence = *now.evidence;
     const QString topic = logTopicOf(finding.code, evidence);
-    QString key = codeName(finding.code) + evidence[u"name"].toString() + evidence[u"plugin"].toString();
+    QString key = codeName(finding.code) + *evidence.subject.name + *evidence.subject.plugin;
     // Another of its lines may have come to lead the finding.
     auto old = before.find(key);
     if (old == before.end() && !m_alarms.contains(key))
@@ -183,13 +187,12 @@ void LogAlarms::raise(const LogIndex &index, const LogFinding &finding, const Cl
     if (!isKnown && (!recurs(index, finding, m_countsFrom) || isBackground(index, finding)))
         return;
     key = isKnown ? old->first : key;
-    Alarm &alarm =
-        m_alarms.try_emplace(key, isKnown ? before.extract(old).mapped() : Alarm{evidence, topic}).first->second;
+    Alarm &alarm = m_alarms.try_emplace(key, isKnown ? before.extract(old).mapped() : Alarm{now, topic}).first->second;
     // The words stay while the fault does, or each reading would be news.
-    if ((isCriticalAlarm(evidence) && !isCriticalAlarm(alarm.told)) ||
-        (finding.all.first > alarm.last && evidence[u"reason"] != alarm.told.value(u"reason") &&
+    if ((isCriticalAlarm(now) && !isCriticalAlarm(alarm.told)) ||
+        (finding.all.first > alarm.last && evidence.said.reason != alarm.told.evidence->said.reason &&
          !isCriticalAlarm(alarm.told)))
-        alarm.told = evidence;
+        alarm.told = now;
     alarm.last = std::max(alarm.last, finding.all.last);
     for (const auto &[node, part] : finding.nodes)
         alarm.nodes.insert(index.nodes[node]);
@@ -200,7 +203,7 @@ void LogAlarms::raise(const LogIndex &index, const LogFinding &finding, const Cl
                            std::ranges::any_of(state.targets, [&](const TargetStatePtr &each) {
                                return countedSuccessOf(*part, each->settings.name, state) > finding.all.first;
                            });
-        alarm.told.insert(u"shared", alarm.nodes.size() > 1 && !works);
+        alarm.told.evidence.edit().isShared = alarm.nodes.size() > 1 && !works;
     }
 }
 
@@ -240,7 +243,7 @@ void LogAlarms::take(LogIndex index, const QStringList &whole, const LogExcuses 
             continue;
         const qint64 silence = now - finding.all.last;
         if (finding.isOver && silence >= longestPause(index, finding))
-            over.emplace_back(logTopicOf(finding.code, finding.evidence), finding.all.last);
+            over.emplace_back(logTopicOf(finding.code, *finding.evidence), finding.all.last);
         else if (silence < std::clamp(5 * (finding.all.last - finding.all.first) / finding.all.count, DoubtfulSilence,
                                       logtime::Hour))
             raise(index, finding, state, before);
@@ -256,7 +259,7 @@ void LogAlarms::take(LogIndex index, const QStringList &whole, const LogExcuses 
     for (const auto &[topic, last] : over)
         end(topic, last);
     m_isUrgent |= std::ranges::any_of(m_alarms, [&](const auto &each) {
-        return each.second.told.contains(u"activity") && each.second.told.contains(u"status");
+        return each.second.told.evidence->subject.activity && each.second.told.evidence->answer.status;
     });
 }
 
@@ -265,7 +268,7 @@ bool LogAlarms::drop(const LogExcuses &excuses)
     return std::erase_if(m_alarms, [&](const auto &each) {
                const qint64 excused = excuses.topics.value(each.second.topic);
                // What a node logged of a part before it went away says nothing of the next process.
-               const bool isOfGone = each.second.topic != RequestsTopic && !each.second.told.contains(u"plugin") &&
+               const bool isOfGone = each.second.topic != RequestsTopic && !each.second.told.evidence->subject.plugin &&
                                      std::ranges::all_of(each.second.nodes, [&](const QString &node) {
                                          return each.second.last <= excuses.nodes.value(node);
                                      });
@@ -275,10 +278,10 @@ bool LogAlarms::drop(const LogExcuses &excuses)
 
 LogSurveyFact LogAlarms::of(const QString &node) const
 {
-    QJsonArray faults;
+    std::vector<LoggedFinding> faults;
     for (const auto &[key, alarm] : m_alarms) {
         if (alarm.nodes.contains(node))
-            faults.append(alarm.told);
+            faults.push_back(alarm.told);
     }
     return {.faults = faults, .outcomes = m_outcomes};
 }

@@ -42,7 +42,7 @@ public:
 private:
     struct Alarm
     {
-        QJsonObject told;
+        LoggedFinding told;
         QString topic;
         QSet<QString> nodes = {};
         qint64 last = 0;

@@ -36,11 +36,13 @@ QStringList witnessesLast(QStringList nodes, const ClusterState &state)
 }
 
 /// A health check logs at once that a part fails, but often only a user's request logs why.
-bool isConclusive(const QJsonObject &logged)
+bool isConclusive(const LogFact &log)
 {
-    const std::optional<Code> code = codeFromName(logged[u"code"].toString());
-    const PartKind *part = code ? PartSubject::of(*code, logged).type : nullptr;
-    return logged.contains(u"role") && (!part || part->settings.isEmpty() || !partReasonIn(logged).isEmpty());
+    if (log.findings.empty() || log.findings.front().role == LoggedFinding::Role::None)
+        return false;
+    const LoggedFinding &first = log.findings.front();
+    const PartKind *part = PartSubject::of(first.code, *first.evidence).type;
+    return !part || part->settings.isEmpty() || !partReasonIn(*first.evidence).isEmpty();
 }
 
 bool doRequestsFail(const ClusterState &state)
@@ -514,7 +516,7 @@ void LogTails::take(Judged &&judged)
         m_proxyErrors = proxy->second == LogFact::Status::Read ? std::optional(judged.proxyErrors) : std::nullopt;
     if (reading.wanted.size() > reading.wanted.count(proxyNameOf(m_watch.file()))) {
         m_mayRepeat = m_mayRepeat && std::ranges::any_of(m_trouble.sick, [&judged](const QString &node) {
-                          return !isConclusive(judged.facts[node].findings.at(0).toObject());
+                          return !isConclusive(judged.facts[node]);
                       });
         m_repeatAt = m_clock.now() + (m_isFollowing ? LeastPause : ApiPause);
     }

@@ -28,7 +28,7 @@ const Activity *activityThrough(const PartKind &part, bool isRequest)
 LoggedAttempt failureAt(const LogIndex &index, std::size_t row, Code code, LogTexts &texts)
 {
     const LogEntry &entry = index[row];
-    const QJsonObject evidence = logEvidence(index, row, texts);
+    const Evidence evidence = logEvidence(index, row, texts);
     code = entry.plugin != 0 && code == Code::LogRepeatedError ? Code::LogPluginFailed : code;
     LoggedAttempt failure{row, logTopicOf(code, evidence), PartSubject::of(code, evidence).type};
     if (entry.plugin != 0 || entry.job != 0 || entry.isEveryday() || entry.isOfDependency() ||
@@ -42,13 +42,13 @@ LoggedAttempt failureAt(const LogIndex &index, std::size_t row, Code code, LogTe
 
 } // namespace
 
-bool isOfOneRequest(Code code, const QJsonObject &evidence)
+bool isOfOneRequest(Code code, const Evidence &evidence)
 {
     static const QByteArrayList phrases = causePhrases(u"ofOneRequest"_s);
-    const QByteArray words = evidence[u"logged"].toString().toUtf8().toLower();
-    return evidence[u"known"] == "upload-cut"_L1 || code == Code::LogRateLimited || code == Code::LogClientsSlow ||
-           (code == Code::LogDatabaseTimeout && !evidence.contains(u"status")) ||
-           (code == Code::LogRepeatedError && evidence[u"program"] == "nginx"_L1) ||
+    const QByteArray words = evidence.said.logged->toUtf8().toLower();
+    return evidence.logged.known == "upload-cut"_L1 || code == Code::LogRateLimited || code == Code::LogClientsSlow ||
+           (code == Code::LogDatabaseTimeout && !evidence.answer.status) ||
+           (code == Code::LogRepeatedError && evidence.logged.program == "nginx"_L1) ||
            std::ranges::any_of(phrases, [&words](const QByteArray &each) { return words.contains(each); });
 }
 

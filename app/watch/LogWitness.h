@@ -28,7 +28,7 @@ struct LoggedAttempt
 std::vector<LoggedAttempt> attemptsIn(const LogIndex &index, qint64 now);
 /// Whether a healthy server logs it now and then: a cancelled upload, a slow search, a client that the proxy turns
 /// away.
-bool isOfOneRequest(Code code, const QJsonObject &evidence);
+bool isOfOneRequest(Code code, const Evidence &evidence);
 /// The activity that the entry's own structure shows to have failed; may be null.
 const Activity *failedActivity(const LogIndex &index, const LogEntry &entry);
 /// `activity`, `from`, `to`, and how many attempts `failed`. Leaves out those up to `after` and to their activity's

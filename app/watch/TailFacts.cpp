@@ -147,18 +147,16 @@ LogCircumstances liveCircumstances(const ClusterState &state)
     return known;
 }
 
-QJsonObject liveEvidence(const LogIndex &index, const LogFinding &finding, const ClusterState &state)
+LoggedFinding liveFinding(const LogIndex &index, const LogFinding &finding, const ClusterState &state)
 {
-    QJsonObject evidence = finding.evidence;
-    evidence.insert(u"code"_s, codeName(finding.code));
-    evidence.insert(u"severity"_s, severityName(finding.severity));
+    LoggedFinding live{finding.code, finding.severity, finding.evidence};
     if (finding.severity == Severity::Info)
-        return evidence;
+        return live;
     std::vector<std::size_t> rows = finding.requests;
-    if (!isOfOneRequest(finding.code, evidence))
+    if (!isOfOneRequest(finding.code, *finding.evidence))
         std::ranges::copy(finding.rows, std::back_inserter(rows));
-    else if (evidence.contains(u"status"))
-        return evidence;
+    else if (finding.evidence->answer.status)
+        return live;
     std::map<const Activity *, int> failures;
     for (const std::size_t row : rows) {
         const Activity *activity = failedActivity(index, index[row]);
@@ -170,14 +168,14 @@ QJsonObject liveEvidence(const LogIndex &index, const LogFinding &finding, const
     const auto worst = std::ranges::max_element(
         failures, {}, [](const auto &each) { return std::pair(each.first->isOutage, each.second); });
     if (worst == failures.end())
-        return evidence;
-    evidence.insert(u"activity"_s, worst->first->id);
+        return live;
+    live.evidence.edit().subject.activity = worst->first->id;
     // A log shows no successes, so the counters know better how bad it is.
     const bool isCounted =
         std::ranges::any_of(state.targets, [](const TargetStatePtr &each) { return each->facts.traffic != nullptr; });
     if (worst->first->isOutage && !isCounted && (worst->second >= 10 || index[finding.all.row].axes.why().least <= 3))
-        evidence.insert(u"severity"_s, severityName(Severity::Critical));
-    return evidence;
+        live.severity = Severity::Critical;
+    return live;
 }
 
 QHash<QString, QJsonObject> countedErrors(const LogIndex &index, qint64 now)
@@ -197,26 +195,26 @@ std::map<QString, LogFact> tailFacts(const LogIndex &index, const ClusterState &
     const LogJudgement judgement = judgeLog(index, known);
     std::map<QString, LogFact> facts;
     for (const LogFinding &finding : judgement.findings) {
-        QJsonObject evidence = liveEvidence(index, finding, state);
+        LoggedFinding live = liveFinding(index, finding, state);
         if (index.services[index[finding.all.row].service] ==
             u"nginx") // the rest of its line has users' addresses and queries
-            evidence.insert(u"line", evidence.value(u"line").toString().section(u", client: "_s, 0, 0));
+            live.evidence.edit().logged.line = live.evidence->logged.line->section(u", client: "_s, 0, 0);
         if (finding.isOver)
-            evidence.remove(u"activity");
+            live.evidence.edit().subject.activity = {};
         for (const auto &[node, part] : finding.nodes) {
             const QString &name = index.nodes[node];
             const bool isEnd = finding.isEnd && !known.refutes(index, index[part.row]) &&
                                !judgement.stories[node].cameUpAfter(index, part.row);
             if (!finding.isNewest || facts[name].findings.size() >= 10 || (!isEnd && part.last < now - 3'600'000))
                 continue;
-            QJsonObject logged = evidence;
-            logged.insert(u"node"_s, name);
-            logged.insert(u"at"_s, logtime::textOf(index[part.row].at));
-            if (isEnd || (part.last >= began && finding.severity != Severity::Info))
-                logged.insert(u"role"_s, isEnd                                       ? u"end"_s
-                                         : finding.weight > 0 || part.first >= began ? u"new"_s
-                                                                                     : u"current"_s);
-            facts[name].findings.append(logged);
+            LoggedFinding &logged = facts[name].findings.emplace_back(live);
+            logged.node = name;
+            logged.evidence.edit().at = logtime::utcOf(index[part.row].at);
+            if (isEnd)
+                logged.role = LoggedFinding::Role::End;
+            else if (part.last >= began && finding.severity != Severity::Info)
+                logged.role =
+                    finding.weight > 0 || part.first >= began ? LoggedFinding::Role::New : LoggedFinding::Role::Current;
         }
     }
     if (state.plannedWork.upgrade || state.plannedWork.reconfiguringUntil.isValid())

@@ -16,8 +16,8 @@ LogFocus logFocusOf(const ClusterState &state);
 std::map<QString, LogFact> tailFacts(const LogIndex &index, const ClusterState &state);
 
 LogCircumstances liveCircumstances(const ClusterState &state);
-/// With its `code` and `severity`, and the `activity` whose attempts keep failing.
-QJsonObject liveEvidence(const LogIndex &index, const LogFinding &finding, const ClusterState &state);
+/// With the activity whose attempts keep failing.
+LoggedFinding liveFinding(const LogIndex &index, const LogFinding &finding, const ClusterState &state);
 /// By node; see LogQuotes::counted().
 QHash<QString, QJsonObject> countedErrors(const LogIndex &index, qint64 now);
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/Fuzzing.h"
+#include "health/state/EvidenceJson.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "history/transfer/IncidentMerge.h"
 
@@ -16,6 +17,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
     if (!parsed)
         return 0;
     const HistoryExcerpt &excerpt = parsed.value();
+    for (const Incident &incident : excerpt.incidents)
+        require(evidenceJson(*evidenceFrom(evidenceJson(*incident.evidence))) == evidenceJson(*incident.evidence));
     require(From <= excerpt.partFrom && excerpt.partFrom < To && excerpt.completeUntil() <= To);
     for (const UptimeSpan &span : excerpt.uptime)
         require(From <= span.from && span.to <= To);

@@ -193,7 +193,7 @@ void ClusterFixture::fillProxy()
     it.facts.outcomes.emplace(u"ping"_s, outcome);
 }
 
-ClusterFixture &ClusterFixture::add(Code code, const std::vector<int> &about, const QJsonObject &evidence)
+ClusterFixture &ClusterFixture::add(Code code, const std::vector<int> &about, const Evidence &evidence)
 {
     Finding finding;
     finding.code = code;
@@ -233,29 +233,30 @@ ClusterFixture &ClusterFixture::breakDown(int node)
     if (trend.size() > 6)
         trend.resize(trend.size() - 6);
     return add(Code::NodeUnreachable, {node},
-               {{u"kind"_s, u"refused"_s}, {u"attempts"_s, 2}, {u"retryAfterMs"_s, 15000}});
+               {.answer = {.kind = u"refused"_s}, .figures = {.attempts = 2}, .details = {{"retryAfterMs", 15000}}});
 }
 
 ClusterFixture &ClusterFixture::unhealthyDatabase(int node)
 {
     target(node).facts.deepHealth->value.healthy = false;
     target(node).facts.deepHealth->value.components.front().ok = false;
-    return add(Code::ComponentFailed, {node}, {{u"component"_s, u"database"_s}, {u"status"_s, 500}});
+    return add(Code::ComponentFailed, {node}, {.subject = {.component = u"database"_s}, .answer = {.status = 500}});
 }
 
 ClusterFixture &ClusterFixture::oldVersion(int node, const QString &version)
 {
     target(node).version = target(node).build = version;
     target(node).facts.identity->value.version = version;
-    QJsonObject versions;
-    QJsonArray others;
+    Evidence::Compared::Groups versions;
+    QStringList others;
     for (int i = 0; i < static_cast<int>(file.nodes.size()); ++i) {
         if (i != node)
             others.append(file.targetName({i}));
     }
-    versions.insert(version, QJsonArray{file.targetName({node})});
+    versions.insert(version, {file.targetName({node})});
     versions.insert(u"10.11.2"_s, others);
-    return add(Code::VersionMismatch, {node}, {{u"versions"_s, versions}, {u"majority"_s, u"10.11.2"_s}});
+    return add(Code::VersionMismatch, {node},
+               {.compared = {.versions = versions, .majority = std::optional(u"10.11.2"_s)}});
 }
 
 ClusterFixture &ClusterFixture::goroutineLeak(int node)
@@ -266,18 +267,18 @@ ClusterFixture &ClusterFixture::goroutineLeak(int node)
         goroutines += value += 7.5;
     it.goroutines = it.facts.trend.back().second;
     return add(Code::GoroutinesRising, {node},
-               {{u"perMinute"_s, 30},
-                {u"goroutines"_s, *it.goroutines},
-                {u"timeToThreshold"_s, 480},
-                {u"earliestSeconds"_s, 390},
-                {u"latestSeconds"_s, 640}});
+               {.figures = {.goroutines = *it.goroutines,
+                            .perMinute = 30,
+                            .timeToThreshold = 480,
+                            .earliestSeconds = 390,
+                            .latestSeconds = std::optional(640.0)}});
 }
 
 ClusterFixture &ClusterFixture::clockSkew(int node)
 {
     target(node).clockOffset = Milliseconds(-4500);
     target(node).facts.clock->value.offset = Milliseconds(-4500);
-    return add(Code::ClockSkew, {node}, {{u"offsetsMs"_s, QJsonObject{{file.targetName({node}), -4500}}}});
+    return add(Code::ClockSkew, {node}, {.details = {{"offsetsMs", QJsonObject{{file.targetName({node}), -4500}}}}});
 }
 
 ClusterFixture &ClusterFixture::forbiddenToken()
@@ -293,9 +294,9 @@ ClusterFixture &ClusterFixture::forbiddenToken()
         all.push_back(i);
     }
     return add(Code::AuthForbidden, all,
-               {{u"permissions"_s, QJsonArray{u"sysconsole_read_environment_high_availability"_s}},
-                {u"endpoints"_s, QJsonArray{u"GET /api/v4/cluster/status"_s}},
-                {u"probes"_s, QJsonArray{u"cluster.status"_s}}});
+               {.answer = {.endpoints = QStringList{u"GET /api/v4/cluster/status"_s},
+                           .probes = QStringList{u"cluster.status"_s}},
+                .details = {{"permissions", QJsonArray{u"sysconsole_read_environment_high_availability"_s}}}});
 }
 
 ClusterFixture &ClusterFixture::unasked()
@@ -338,7 +339,7 @@ ClusterFixture &ClusterFixture::hostile(int node)
     it.facts.identity->value.version = nasty;
     it.facts.outcomes.at(u"ping"_s).detail = nasty;
     it.facts.deepHealth->value.components.front().message = nasty + QString(4000, u'x');
-    return add(Code::ComponentFailed, {node}, {{u"component"_s, nasty}, {u"message"_s, nasty}});
+    return add(Code::ComponentFailed, {node}, {.subject = {.component = nasty}, .said = {.message = nasty}});
 }
 
 ClusterStatePtr ClusterFixture::state()

@@ -29,7 +29,7 @@ public:
     TargetState &target(int index) { return targets[static_cast<std::size_t>(index)]; }
     TargetState &proxy() { return targets.back(); }
     /// Adds a finding to the cluster and to the affected targets, and worsens their state if necessary.
-    ClusterFixture &add(Code code, const std::vector<int> &about, const QJsonObject &evidence = {});
+    ClusterFixture &add(Code code, const std::vector<int> &about, const Evidence &evidence = {});
     /// Two attempts were refused: the node is down, and was last seen 95 s ago.
     ClusterFixture &breakDown(int node);
     ClusterFixture &unhealthyDatabase(int node);

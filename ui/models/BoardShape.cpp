@@ -72,7 +72,7 @@ void addIslands(BoardShape &shape, const BoardModel &model, BeliefBlock block)
 Path BoardShape::pathBetween(const TargetState &proxy, const TargetState &node)
 {
     if (std::ranges::any_of(proxy.findings, [&node](const Finding &each) {
-            return each.evidence[u"blocked"].toArray().contains(node.settings.name);
+            return each.evidence->proxy.blocked->contains(node.settings.name);
         }))
         return Path::Broken;
     if (!proxy.facts.reachability.isLive() || !servesUsers(node.settings))

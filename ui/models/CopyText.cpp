@@ -3,6 +3,7 @@
 #include "ui/models/CopyText.h"
 
 #include "document/MarkdownWriter.h"
+#include "health/state/EvidenceJson.h"
 #include "redaction/Redaction.h"
 #include "ui/models/Words.h"
 
@@ -71,10 +72,11 @@ QString hexLines(const QByteArray &bytes)
 
 } // namespace
 
-QString evidence(const QJsonObject &evidence, qsizetype longest)
+QString evidence(const Evidence &evidence, qsizetype longest)
 {
+    const QJsonObject json = evidenceJson(evidence);
     QStringList parts;
-    for (auto it = evidence.begin(); it != evidence.end(); ++it)
+    for (auto it = json.begin(); it != json.end(); ++it)
         parts << it.key() + QStringLiteral(": ") + valueText(it.value());
     return Wording::plain(parts.join(u" · "), longest);
 }
@@ -101,7 +103,7 @@ QString markdown(const ClusterState &cluster, const TargetState &target, TimePoi
                      .arg(words::severity(finding.severity), codeName(finding.code),
                           escapedMarkdown(words::wording().message(*cluster.file, finding)),
                           finding.since.toUTC().toString(Qt::ISODate));
-        const QString evidence = copy_text::evidence(finding.evidence);
+        const QString evidence = copy_text::evidence(*finding.evidence);
         if (!evidence.isEmpty())
             lines << QStringLiteral("  - %1").arg(escapedMarkdown(evidence));
     }

@@ -13,7 +13,7 @@ namespace rollcall {
 namespace copy_text {
 
 /// The evidence of a finding as `key: value · key: value`, cut if too long.
-QString evidence(const QJsonObject &evidence, qsizetype longest = 300);
+QString evidence(const Evidence &evidence, qsizetype longest = 300);
 /// A node's state, findings and probes as Markdown, for a ticket.
 QString markdown(const ClusterState &cluster, const TargetState &target, TimePoint now);
 /// A raw answer as plain text: status, headers and body. Control characters and text direction controls are made

@@ -73,8 +73,7 @@ QString confirmationOf(const Gate &gate, const ProcedureStep &step)
 bool asksWhetherFixed(const Rollout &rollout)
 {
     const GateStatus *question = rollout.question();
-    return question && question->isEntry && question->gate.kind == GateKind::Confirmed &&
-           !soak::holdOf(rollout.state()).isEmpty();
+    return question && question->isEntry && question->gate.kind == GateKind::Confirmed && soak::holdOf(rollout.state());
 }
 
 GuideRow transcript(const GuideController &session, bool isOfAll)

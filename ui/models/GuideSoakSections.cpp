@@ -61,7 +61,7 @@ void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout)
             std::erase_if(section.rows, [gate](const GuideRow &row) { return row.id == gate->id; });
         std::erase_if(sections, [](const GuideSection &each) { return each.isCondition && each.rows.empty(); });
     }
-    const bool isChecking = soak::holdOf(rollout.state()).contains(u"checking");
+    const bool isChecking = soak::holdOf(rollout.state())->work.isChecking;
     GuideSection section{
         .id = u"hold"_s,
         .heading = GuideSoak::tr("On hold"),

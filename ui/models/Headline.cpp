@@ -67,17 +67,17 @@ void tellForecast(Headline &line, const ClusterState &state, const Problem &prob
 {
     if (familyOf(problem.cause().code) != Family::Load || problem.cause().code == Code::GoroutinesRising)
         return;
-    const QJsonObject *soonest = nullptr;
+    const Evidence::Figures *soonest = nullptr;
     for (const Finding &finding : state.findings) {
         if (finding.code != Code::GoroutinesRising ||
             !std::ranges::contains(problem.affected(), finding.targets.front()))
             continue;
-        if (!soonest || TrendForecast::secondsIn(finding.evidence) < TrendForecast::secondsIn(*soonest))
-            soonest = &finding.evidence;
+        if (!soonest || TrendForecast::secondsIn(finding.evidence->figures) < TrendForecast::secondsIn(*soonest))
+            soonest = &finding.evidence->figures;
     }
     if (!soonest)
         return;
-    line.facts << Headline::tr("leaks %1 a minute").arg(words::count(soonest->value(u"perMinute").toDouble()));
+    line.facts << Headline::tr("leaks %1 a minute").arg(words::count(*soonest->perMinute));
     if (const QString outlook = TrendForecast::outlookIn(*soonest); !outlook.isEmpty())
         line.facts << outlook;
 }

@@ -85,9 +85,9 @@ private:
     const Finding *mismatch(Code code, const QString &subject = {}) const
     {
         const auto found = std::ranges::find_if(m_mismatches, [&](const Finding *finding) {
-            return finding->code == code && (subject.isEmpty() || finding->evidence.value(u"setting") == subject ||
-                                             finding->evidence.value(u"plugin") == subject ||
-                                             finding->evidence.value(u"keys").toArray().contains(subject));
+            return finding->code == code && (subject.isEmpty() || finding->evidence->subject.setting == subject ||
+                                             finding->evidence->subject.plugin == subject ||
+                                             finding->evidence->compared.keys->contains(subject));
         });
         return found == m_mismatches.end() ? nullptr : *found;
     }

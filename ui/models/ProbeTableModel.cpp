@@ -37,18 +37,17 @@ int ProbeTableModel::evidenceOf(const Finding &finding, const TargetState &targe
 {
     const TargetFacts &facts = target.facts;
     const QString code = codeName(finding.code);
-    QStringList probes{finding.evidence.value(u"probes").toArray().at(0).toString()};
+    QStringList probes{finding.evidence->answer.probes->value(0)};
     const auto consider = [&](const auto &fact, std::initializer_list<QStringView> topics) {
         if (fact && std::ranges::any_of(topics, [&code](QStringView topic) { return code.contains(topic); }))
             probes << fact->probe;
     };
     for (const auto &[probe, known] : facts.expectations) {
-        if (known.value.name == finding.evidence.value(u"probe").toString())
+        if (known.value.name == *finding.evidence->subject.probe)
             probes << probe;
     }
     for (const auto &[probe, known] : facts.components) {
-        if (std::ranges::count(known.value.components, finding.evidence.value(u"component").toString(),
-                               &Component::name) > 0)
+        if (std::ranges::count(known.value.components, *finding.evidence->subject.component, &Component::name) > 0)
             probes << probe;
     }
     if (finding.code == Code::ProxyOriginRefused)

@@ -94,7 +94,7 @@ void addTrend(TileContent &tile, const ClusterState &cluster, const TargetState 
 QString causeOf(const ClusterState &cluster, const TargetState &target, const Finding &finding)
 {
     const auto isThis = [&](const Finding &effect) {
-        return effect.code == finding.code && subjectOf(effect) == subjectOf(finding) &&
+        return effect.code == finding.code && effect.evidence->subject == finding.evidence->subject &&
                std::ranges::count(effect.targets, target.id) > 0;
     };
     const ClusterState &stable = stableOf(cluster);
@@ -112,7 +112,7 @@ QString causeOf(const ClusterState &cluster, const TargetState &target, const Fi
                 .arg(Wording::plain(stable.file->targetName(problem.blamed.front()), 64));
         }
     }
-    const std::optional<Finding> logged = loggedCause(*cluster.file, finding.evidence);
+    const std::optional<Finding> logged = loggedCause(*cluster.file, *finding.evidence);
     const bool isTelling = logged && logged->targets.front() == target.id && logged->code != Code::LogRepeatedError &&
                            logged->code != Code::LogKnownError && !isOver(*logged);
     return words::capital(words::wording().shortReason(isTelling ? *logged : finding));
@@ -254,8 +254,8 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     if (tile.isPlanned && tile.isGone && !tile.isProxy)
         tile.reason = Tile::tr("Stopped as planned");
 
-    if (const QJsonObject &hold = cluster.plannedWork.hold;
-        hold.contains(u"drained") && hold[u"on"].toArray().contains(target.settings.name) && !tile.isGone)
+    if (const Evidence::Work &hold = cluster.plannedWork.hold->work;
+        hold.isDrained && hold.on->contains(target.settings.name) && !tile.isGone)
         tile.reason = tile.reason.isEmpty() ? Tile::tr("Drained") : Tile::tr("Drained · %1").arg(tile.reason);
 
     if (tile.isGone) {

@@ -6,33 +6,31 @@
 
 namespace rollcall {
 
-TrendForecast TrendForecast::of(int target, double goroutines, const QJsonObject &evidence)
+TrendForecast TrendForecast::of(int target, double goroutines, const Evidence::Figures &figures)
 {
-    const double pace = evidence[u"perMinute"].toDouble();
-    const auto paceFor = [&](double seconds) { return seconds > 0 ? pace * secondsIn(evidence) / seconds : pace; };
-    return {target, goroutines, pace, paceFor(evidence[u"latestSeconds"].toDouble()),
-            paceFor(evidence[u"earliestSeconds"].toDouble())};
+    const double pace = *figures.perMinute;
+    const auto paceFor = [&](double seconds) { return seconds > 0 ? pace * secondsIn(figures) / seconds : pace; };
+    return {target, goroutines, pace, paceFor(figures.latestSeconds->value_or(0)), paceFor(*figures.earliestSeconds)};
 }
 
-double TrendForecast::secondsIn(const QJsonObject &evidence)
+double TrendForecast::secondsIn(const Evidence::Figures &figures)
 {
-    return evidence[u"timeToThreshold"].toDouble(
-        evidence[u"memorySeconds"].toDouble(evidence[u"doublingSeconds"].toDouble()));
+    return figures.timeToThreshold.valueOr(figures.memorySeconds.valueOr(*figures.doublingSeconds));
 }
 
-QString TrendForecast::outlookIn(const QJsonObject &evidence)
+QString TrendForecast::outlookIn(const Evidence::Figures &figures)
 {
     const auto text = [](double seconds) { return words::wording().duration(Milliseconds(qRound64(seconds * 1000))); };
-    if (secondsIn(evidence) <= 0)
+    if (secondsIn(figures) <= 0)
         return {};
-    const QString earliest = text(evidence[u"earliestSeconds"].toDouble());
-    const QString latest = text(evidence[u"latestSeconds"].toDouble());
-    const QString time = evidence[u"latestSeconds"].isDouble() && earliest != latest
+    const QString earliest = text(*figures.earliestSeconds);
+    const QString latest = text(figures.latestSeconds->value_or(0));
+    const QString time = figures.latestSeconds->has_value() && earliest != latest
                              ? tr("%1 to %2").arg(earliest, latest)
-                             : tr("about %1").arg(text(secondsIn(evidence)));
-    return (evidence.contains(u"timeToThreshold") ? tr("threshold reached in %1")
-            : evidence.contains(u"memorySeconds") ? tr("memory lasts %1")
-                                                  : tr("twice as many in %1"))
+                             : tr("about %1").arg(text(secondsIn(figures)));
+    return (figures.timeToThreshold ? tr("threshold reached in %1")
+            : figures.memorySeconds ? tr("memory lasts %1")
+                                    : tr("twice as many in %1"))
         .arg(time);
 }
 

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/state/Evidence.h"
+
 #include <QCoreApplication>
-#include <QJsonObject>
 
 namespace rollcall {
 
@@ -16,11 +17,11 @@ struct TrendForecast
     double slowest = 0; ///< per minute; both equal `perMinute` if the rule gives no range
     double fastest = 0;
 
-    static TrendForecast of(int target, double goroutines, const QJsonObject &evidence);
-    /// Until the threshold, the end of the memory or twice the count, whichever the evidence has; 0 for none.
-    static double secondsIn(const QJsonObject &evidence);
+    static TrendForecast of(int target, double goroutines, const Evidence::Figures &figures);
+    /// Until the threshold, the end of the memory or twice the count, whichever is stated; 0 for none.
+    static double secondsIn(const Evidence::Figures &figures);
     /// The same as a clause: `threshold reached in 15 min to 25 min`. Empty for none.
-    static QString outlookIn(const QJsonObject &evidence);
+    static QString outlookIn(const Evidence::Figures &figures);
 
     Q_DECLARE_TR_FUNCTIONS(TrendForecast)
 };

@@ -580,7 +580,8 @@ std::vector<TrendForecast> TrendsModel::forecasts() const
         for (const Finding &finding : target->findings) {
             if (finding.code == Code::GoroutinesRising && target->goroutines &&
                 isVisible(target->settings.seriesName()))
-                forecasts.push_back(TrendForecast::of(target->id.value, *target->goroutines, finding.evidence));
+                forecasts.push_back(
+                    TrendForecast::of(target->id.value, *target->goroutines, finding.evidence->figures));
         }
     }
     return forecasts;

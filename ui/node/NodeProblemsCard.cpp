@@ -23,7 +23,8 @@ namespace rollcall {
 static const Problem *problemWith(const Diagnosis &diagnosis, const Finding &finding)
 {
     const auto isSame = [&finding](const Finding &each) {
-        return each.code == finding.code && each.targets == finding.targets && subjectOf(each) == subjectOf(finding);
+        return each.code == finding.code && each.targets == finding.targets &&
+               each.evidence->subject == finding.evidence->subject;
     };
     const auto found = std::ranges::find_if(diagnosis.problems, [&isSame](const Problem &each) {
         return std::ranges::any_of(each.roots, isSame) || std::ranges::any_of(each.effects, isSame);
@@ -93,7 +94,7 @@ void NodeProblemsCard::setTarget(ClusterKey cluster, const ClusterStatePtr &stat
         problems.push_back(problem);
         m_rows.push_back({{finding}});
         grid.rows.push_back({problem ? problem->id
-                                     : QString(codeName(finding->code) + subjectOf(*finding) +
+                                     : QString(codeName(finding->code) + finding->evidence->subject.text() +
                                                QString::number(finding->since.toMSecsSinceEpoch())),
                              {{words::wording().message(*state->file, *finding), TextGrid::Cell::Look::Marked}},
                              finding->severity});
@@ -150,7 +151,7 @@ void NodeProblemsCard::showSelected()
     setCaption(tr("since %1").arg(words::moment(finding->since, m_today)));
     QStringList codes;
     for (const Finding *each : row.findings)
-        codes << codeName(each->code) + u'\n' + copy_text::evidence(each->evidence, 2000);
+        codes << codeName(each->code) + u'\n' + copy_text::evidence(*each->evidence, 2000);
     m_evidence->setText(codes.join(u"\n\n"_s));
     m_view->setSheet(m_cluster, row.sheet, finding->since);
 }

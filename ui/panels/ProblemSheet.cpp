@@ -11,6 +11,7 @@
 #include "guide/plan/PluginSearch.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/AdviceContext.h"
+#include "health/catalogue/FindingText.h"
 #include "health/wording/PlaceWording.h"
 #include "ui/models/Words.h"
 #include "ui/panels/ProblemValues.h"
@@ -125,8 +126,8 @@ private:
             cause.targets.front().index() >= m_state.targets.size())
             return false;
         const std::vector<Blockage> &all = m_state.target(cause.targets.front()).facts.databaseTrail.blockages;
-        const auto lock = std::ranges::find(all, cause.evidence[u"pid"].toVariant().toInt(),
-                                            [](const Blockage &each) { return each.root.pid; });
+        const auto lock =
+            std::ranges::find(all, *cause.evidence->pid, [](const Blockage &each) { return each.root.pid; });
         if (lock == all.end() || lock->holder != Blockage::Holder::Client)
             return false;
         QStringList who{lock->root.user, lock->root.application, lock->root.address};
@@ -196,23 +197,23 @@ private:
         return true;
     }
 
-    QJsonObject logEntry() const
+    LoggedFinding logEntry() const
     {
         for (const auto *findings : {&m_problem.roots, &m_problem.effects}) {
             for (const Finding &finding : *findings) {
-                if (finding.evidence.contains(u"log"))
-                    return finding.evidence[u"log"].toObject();
+                if (finding.evidence->log)
+                    return *finding.evidence->log;
             }
         }
-        return m_problem.cause().evidence;
+        return {.evidence = m_problem.cause().evidence};
     }
 
     /// Puts the line that names the cause first among the quotes. Returns the link to the log, if that was read.
     std::optional<CardLine> addLog()
     {
-        const QJsonObject entry = logEntry();
-        const QString logged = Wording::plain(entry[u"logged"].toString(), 1000);
-        const QDateTime at = QDateTime::fromString(entry[u"at"].toString(), Qt::ISODateWithMs);
+        const LoggedFinding entry = logEntry();
+        const QString logged = Wording::plain(*entry.evidence->said.logged, 1000);
+        const QDateTime &at = *entry.evidence->at;
         std::vector<ServerQuote> &quotes = m_story.quotes;
         if (!logged.isEmpty()) {
             const auto same = std::ranges::find(quotes, logged, &ServerQuote::text);
@@ -224,13 +225,13 @@ private:
                 std::rotate(quotes.begin(), same, std::next(same));
             }
         }
-        if (quotes.empty() && !m_problem.cause().evidence.contains(u"log"))
+        if (quotes.empty() && !m_problem.cause().evidence->log)
             return std::nullopt;
         return CardLine{.kind = Kind::Link,
                         .text = ProblemSheet::tr("Show in the log"),
                         .link = {.page = u"logs"_s,
                                  .from = at.isValid() || quotes.empty() ? at : quotes.front().since,
-                                 .search = entry[u"node"].toString()}};
+                                 .search = *entry.node}};
     }
 
     /// What the server said, for a cause with nothing to compare.
@@ -245,8 +246,9 @@ private:
             {u"error", ProblemSheet::tr("Error")},
             {u"message", ProblemSheet::tr("Message")},
         };
+        const FindingText cause(m_phrases, m_problem.cause(), m_problem.cause().targets);
         for (const auto &[key, name] : fields)
-            addPair(name, m_problem.cause().evidence[key].toVariant().toString());
+            addPair(name, cause.evidence()[key].toVariant().toString());
     }
 
     /// The guide takes a node out of the proxy first, which only makes sense while it answers.
@@ -314,7 +316,7 @@ private:
         else if (advisesRestart())
             offerOnNode(u"restart"_s, ProblemSheet::tr("Restart %1…"), ProblemSheet::tr("Restart…"));
         else if (cause.targets.size() == 1 &&
-                 (cause.evidence[u"hostCause"] == "stopped"_L1 || cause.evidence[u"hostCause"] == "killed"_L1))
+                 (cause.evidence->host.cause == "stopped"_L1 || cause.evidence->host.cause == "killed"_L1))
             offerOnNode(u"start"_s, ProblemSheet::tr("Start %1…"), ProblemSheet::tr("Start…"));
     }
 

@@ -18,7 +18,7 @@ namespace {
 /// The last answer to the probe that the finding names, or else to the health check.
 QString answerOn(const Finding &cause, const TargetFacts &facts)
 {
-    const QString named = cause.evidence[u"probes"][0].toString();
+    const QString named = cause.evidence->answer.probes->value(0);
     for (const auto &[id, outcome] : facts.outcomes) {
         const auto spec = facts.specs.find(id);
         if (named.isEmpty() ? spec == facts.specs.end() || !spec->second->isPrimary : id != named)
@@ -30,10 +30,10 @@ QString answerOn(const Finding &cause, const TargetFacts &facts)
 }
 
 /// `groups` lists the names of nodes under each value.
-QString groupOf(const QJsonObject &groups, const TargetState &node)
+QString groupOf(const Evidence::Compared::Groups &groups, const TargetState &node)
 {
     for (auto group = groups.begin(); group != groups.end(); ++group) {
-        if (group->toArray().contains(node.settings.name))
+        if (group->contains(node.settings.name))
             return group.key();
     }
     return {};
@@ -48,7 +48,7 @@ QString ProblemValues::component(const Finding &cause, const TargetFacts &facts)
         const auto outcome = facts.deepHealth ? facts.outcomes.find(facts.deepHealth->probe) : facts.outcomes.end();
         return outcome == facts.outcomes.end() ? QString() : words::outcome(outcome->second);
     }
-    const auto found = std::ranges::find(health->components, cause.evidence[u"component"].toString(), &Component::name);
+    const auto found = std::ranges::find(health->components, *cause.evidence->subject.component, &Component::name);
     if (found == health->components.end())
         return {};
     return (found->ok ? tr("%1 works") : tr("%1 fails")).arg(found->name);
@@ -112,15 +112,15 @@ QString ProblemValues::valueOn(const ClusterState &state, const Finding &cause, 
     case Code::ConfigMismatch:
         return target.configHash ? tr("Checksum %1").arg(target.configHash->left(8)) : QString();
     case Code::SettingMismatch:
-        return groupOf(cause.evidence[u"values"].toObject(), target);
+        return groupOf(*cause.evidence->compared.values, target);
     case Code::PluginMismatch:
-        if (cause.evidence[u"missing"].toArray().contains(target.settings.name))
+        if (cause.evidence->compared.missing->contains(target.settings.name))
             return tr("Not installed");
-        return cause.evidence[u"installed"].toArray().contains(target.settings.name)
+        return cause.evidence->compared.installed->contains(target.settings.name)
                    ? tr("Installed")
-                   : groupOf(cause.evidence[u"versions"].toObject(), target);
+                   : groupOf(*cause.evidence->compared.versions, target);
     case Code::ProxyStranger:
-        return target.settings.isProxy ? cause.evidence[u"version"].toString() : target.version.value_or(QString());
+        return target.settings.isProxy ? *cause.evidence->version : target.version.value_or(QString());
     case Code::ClockSkew:
         return target.clockOffset ? words::offset(*target.clockOffset) : QString();
     case Code::AnswerSlow:

@@ -41,7 +41,7 @@ bool isCoveredBy(const Incident &now, const Incident &then)
 /// Only what recognises the fault, in the form that it has once it is stored.
 std::optional<Incident> briefly(Incident incident)
 {
-    incident.problem = {{u"impact"_s, incident.problem.value(u"impact")}};
+    incident.problem = {.impact = incident.problem.impact};
     incident.faults = incident.causes();
     incident.usual = {};
     incident.first.reset();

@@ -28,7 +28,7 @@ QStringList causeSigns(const Incident &incident)
 
 QStringList effectSigns(const Incident &incident)
 {
-    QStringList signs = incident.problem[u"activities"].toVariant().toStringList();
+    QStringList signs = *incident.problem.activities;
     for (const Incident &effect : incident.effects)
         signs << causeSigns(effect);
     return signs;

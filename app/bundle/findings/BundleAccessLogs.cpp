@@ -37,16 +37,16 @@ FileFinding judgedEpisode(const AccessEpisode &episode, const QString &path, qin
     judged.until = logtime::utcOf(episode.to);
     QString failed = QString::number(qRound64(episode.attempts.failed()));
     if (hasOnlyErrors)
-        judged.evidence.insert(u"onlyErrors", true);
+        judged.evidence.edit().details.set({"onlyErrors", true});
     else
         failed += u" of %1"_s.arg(qRound64(episode.attempts.count()));
     judged.lines << u"%1: %2 requests failed from %3 to %4 UTC, the last with status %5%6"_s.arg(
         path, failed, reportTime(judged.since), reportTime(judged.until), QString::number(episode.status),
         episode.isOver ? u"; later ones worked"_s : QString());
-    judged.evidence.insert(u"over", episode.isOver);
+    judged.evidence.edit().isOver = episode.isOver;
     if (episode.isOver && end - episode.to > 5 * logtime::Minute) {
         judged.severity = Severity::Info;
-        judged.evidence.insert(u"recovered", true);
+        judged.evidence.edit().logged.hasRecovered = true;
     }
     return judged;
 }
@@ -81,11 +81,11 @@ public:
         for (const auto &[episode, isAlone] : m_episodes) {
             FileFinding &each = all.emplace_back(judgedEpisode(episode, pathAt(episode.from), end, true));
             if (end - episode.to > 5 * logtime::Minute) {
-                each.evidence.insert(u"silent", true);
+                each.evidence.edit().logged.isSilent = true;
                 each.severity = Severity::Warning;
             }
             if (!isAlone) { // the server answered meanwhile, so other attempts may have succeeded
-                each.evidence.insert(u"most", false);
+                each.evidence.edit().users.doMostFail = false;
                 each.severity = Severity::Warning;
             }
         }
@@ -177,7 +177,7 @@ UserImpact impactByAccessLogs(const std::vector<FileFinding> &judged)
     double failed = 0;
     bool isOutage = false;
     for (const FileFinding &each : judged) {
-        failed += each.evidence[u"failed"].toDouble();
+        failed += *each.evidence->figures.failed;
         isOutage = isOutage || each.severity == Severity::Critical;
     }
     return {isOutage ? UserImpact::Level::Outage : UserImpact::Level::Degraded,

@@ -5,10 +5,12 @@
 #include "bundle/findings/FileRules.h"
 #include "diagnosis/Blame.h"
 #include "diagnosis/Causes.h"
+#include "diagnosis/ProblemSummary.h"
 #include "diagnosis/Report.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartWording.h"
+#include "health/state/EvidenceJson.h"
 #include "logs/LogRelevance.h"
 
 using namespace Qt::StringLiterals;
@@ -22,7 +24,7 @@ constexpr std::size_t MostQuotedProblems = 20;
 /// The same problem as the watch saw it; empty if it did not.
 QJsonObject reportedProblem(const BundleFacts &facts, const Problem &problem)
 {
-    const QJsonObject ours = toJson(facts.reportedFile, problem, {});
+    const QJsonObject ours = toJson(ProblemSummary::of(facts.reportedFile, problem, {}));
     for (const QJsonValue each : facts.report.value("problems"_L1).toArray()) {
         const auto isEqual = [&](QStringView key) { return each[key] == ours[key]; };
         const bool hasParts = !each[u"parts"].isUndefined();
@@ -42,7 +44,7 @@ const FileFinding &leadOf(const std::vector<FileFinding> &findings)
 {
     constexpr Codes Endings{Code::LogStartFailed, Code::LogCrashed, Code::LogOutOfMemory};
     const auto logged = std::ranges::find_if(findings, [&Endings](const FileFinding &each) {
-        return Endings.contains(each.code) && !each.evidence[u"over"].toBool();
+        return Endings.contains(each.code) && each.evidence->isOver != true;
     });
     const FileFinding &cause = findings.front();
     return cause.row < 0 && logged != findings.end() && !cause.json.contains(u"cause") ? *logged : cause;
@@ -53,7 +55,7 @@ ProblemStory storyOfFindings(const std::vector<FileFinding> &findings, const QJs
     constexpr std::size_t MostEvidence = 8;
     const FileFinding &cause = findings.front();
     const FileFinding &lead = leadOf(findings);
-    ProblemStory story = storyFrom(reported);
+    ProblemStory story = problemSummaryFrom(reported).story();
     story.sentence = cause.message;
     if (reported.isEmpty() || &lead != &cause) {
         story.headline = asHeadline(lead.message);
@@ -97,7 +99,7 @@ QJsonObject printedProblem(const ClusterFile &file, Problem problem, const FileP
         story.evidence.push_back({ProblemCheck::Result::Found, lead.lines.value(0)});
     std::ranges::stable_sort(story.evidence, {}, &ProblemCheck::result);
     problem.since = told.since;
-    return toJson(file, problem, story);
+    return toJson(ProblemSummary::of(file, problem, story));
 }
 
 /// Without a code in the catalogue, it explains nothing else.
@@ -137,10 +139,11 @@ FileProblem toldProblem(const BundleFacts &facts, const Problem &problem, std::v
 FileFinding FileFinding::read(const ClusterFile &file, const QJsonObject &json)
 {
     const std::optional<Code> known = codeFromName(json[u"code"].toString());
-    FileFinding finding{
-        {known.value_or(Code::ProbeFailed), severityFromName(json[u"severity"].toString()).value_or(Severity::Info),
-         targetsNamed(file, json[u"nodes"].toArray()), json[u"evidence"].toObject(), timeIn(json[u"since"])}};
-    std::ranges::copy(targetsNamed(file, json[u"databases"].toArray()), std::back_inserter(finding.targets));
+    FileFinding finding{{known.value_or(Code::ProbeFailed),
+                         severityFromName(json[u"severity"].toString()).value_or(Severity::Info),
+                         targetsNamed(file, namesIn(json[u"nodes"])), evidenceFrom(json[u"evidence"].toObject()),
+                         timeIn(json[u"since"])}};
+    std::ranges::copy(targetsNamed(file, namesIn(json[u"databases"])), std::back_inserter(finding.targets));
     // A report does not list the proxy among the nodes.
     const Family family = familyOf(finding.code);
     if (finding.targets.empty() && file.hasProxy() &&
@@ -157,7 +160,7 @@ void FileFinding::describe(const QJsonObject &printed)
     json = printed;
     message = Wording::plain(printed[u"message"].toString(), 2000); // a foreign archive may hold control characters
     nodes = namesIn(printed[u"nodes"]);
-    advice = storyFrom(printed).advice;
+    advice = problemSummaryFrom(printed).story().advice;
 }
 
 void FileFinding::translate(const ClusterFile &file, const Wording &wording)
@@ -186,7 +189,7 @@ ProblemOutline FileProblem::outline() const
     ProblemStory told = story;
     // The sentence may have its own line without the first word.
     std::erase_if(told.quotes, [this](const ServerQuote &quote) {
-        return cause().evidence[u"logged"] == quote.text && story.sentence.contains(quote.text.section(u' ', 1));
+        return cause().evidence->said.logged == quote.text && story.sentence.contains(quote.text.section(u' ', 1));
     });
     return outlineOf(told, {.shown = {story.sentence}});
 }
@@ -213,7 +216,7 @@ std::vector<FileProblem> diagnoseFiles(const BundleFacts &facts, const LogJudgem
     for (std::size_t i = 0; i < findings.size(); ++i) {
         plain[i].severity = findings[i].hasCode ? plain[i].severity : Severity::Info;
         if (findings[i].weight >= LogFinding::DependencyWeight)
-            plain[i].evidence.insert(u"dependency", true);
+            plain[i].evidence.edit().logged.isAwaited = true;
     }
     const Diagnosis diagnosis = diagnose(file, plain);
     std::vector<std::vector<FileFinding>> members(diagnosis.problems.size());
@@ -237,10 +240,10 @@ std::vector<FileProblem> diagnoseFiles(const BundleFacts &facts, const LogJudgem
                              .nodes = cause.nodes,
                              .row = cause.row < 0 ? std::nullopt : std::optional(std::size_t(cause.row))});
         for (const Finding &other : findings) { // another endpoint has its own finding
-            if (cause.evidence.contains(u"instance") && other.evidence.contains(u"instance") &&
-                other.evidence[u"instance"] != cause.evidence[u"instance"])
+            if (cause.evidence->subject.instance && other.evidence->subject.instance &&
+                other.evidence->subject.instance != cause.evidence->subject.instance)
                 std::erase_if(told.story.quotes,
-                              [&](const ServerQuote &each) { return other.evidence[u"logged"] == each.text; });
+                              [&](const ServerQuote &each) { return other.evidence->said.logged == each.text; });
         }
         if (const QString change = upgradeBefore(facts, logged, told); !change.isEmpty())
             told.story.evidence.insert(told.story.evidence.begin(), {ProblemCheck::Result::Found, change});

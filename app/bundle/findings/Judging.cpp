@@ -76,8 +76,8 @@ public:
             addVerdictOfReport();
         if (!m_result.summaryHasError)
             std::erase_if(m_result.errors, [this](const ServerQuote &error) {
-                return std::ranges::any_of(m_findings,
-                                           [&](const Finding &each) { return each.evidence[u"logged"] == error.text; });
+                return std::ranges::any_of(
+                    m_findings, [&](const Finding &each) { return each.evidence->said.logged == error.text; });
             });
         m_result.logs = m_facts.logs;
         m_result.focus = m_known.focus;
@@ -134,7 +134,8 @@ private:
     bool isNewestOfActivity(const FileFinding &episode) const
     {
         const auto isSame = [&episode](const FileFinding &each) {
-            return each.is(Code::ActivityFailing) && each.evidence[u"activity"] == episode.evidence[u"activity"];
+            return each.is(Code::ActivityFailing) &&
+                   each.evidence->subject.activity == episode.evidence->subject.activity;
         };
         return &*std::ranges::find_if(m_access.failures, isSame) == &episode &&
                std::ranges::none_of(m_facts.reported, isSame);
@@ -146,7 +147,7 @@ private:
         const LogEntry &entry = (*m_facts.logs)[std::size_t(lines.row)];
         return lines.code == Code::LogRepeatedError && std::ranges::any_of(m_access.failures, [&](const auto &each) {
                    return entry.form == LogLine::Form::Text && each.path == m_facts.logs->files[entry.file] &&
-                          each.evidence[u"proxyStatus"] == int(entry.status) && each.severity >= lines.severity &&
+                          each.evidence->users.proxyStatus == int(entry.status) && each.severity >= lines.severity &&
                           each.since <= lines.since && each.until >= lines.until && isNewestOfActivity(each);
                });
     }
@@ -184,16 +185,16 @@ private:
         std::map<const LogFinding *, QString> burstOf; // the newest come first
         for (const LogFinding &logged : m_logged.findings) {
             FileFinding finding = loggedFinding(m_facts, logged, texts);
-            if (logged.evidence.contains(u"noSuccess") &&
-                std::ranges::any_of(m_access.failures, [&](const Finding &each) {
-                    return !each.evidence[u"over"].toBool() &&
-                           each.evidence[u"proxyStatus"] == logged.evidence[u"status"] && each.until >= finding.since;
+            if (logged.evidence->logged.noSuccess && std::ranges::any_of(m_access.failures, [&](const Finding &each) {
+                    return each.evidence->isOver != true &&
+                           each.evidence->users.proxyStatus == logged.evidence->answer.status &&
+                           each.until >= finding.since;
                 }))
                 continue;
-            if (isToldByActivity(finding) && !logged.evidence.contains(u"known")) {
-                if (logged.evidence.contains(u"onlyStatus") &&
+            if (isToldByActivity(finding) && !logged.evidence->logged.known) {
+                if (logged.evidence->logged.hasOnlyStatus &&
                     std::ranges::any_of(m_access.failures, [&](const Finding &each) {
-                        return each.evidence[u"failed"].toInteger() == logged.all.count;
+                        return each.evidence->figures.failed == double(logged.all.count);
                     }))
                     continue;
                 finding.severity = Severity::Info;
@@ -221,7 +222,7 @@ private:
             json.insert(u"parts"_s, parts); // they are printed after the finding
         finding.describe(json);
         finding.translate(m_facts.file, m_facts.wording);
-        if (finding.row < 0 && finding.evidence.contains(u"recovered"))
+        if (finding.row < 0 && finding.evidence->logged.hasRecovered)
             finding.json.insert(u"message", finding.message = resolved(finding.message));
         for (QString &line : finding.lines) // a vendor's packet is not redacted
             line = Wording::plain(m_redaction.text(line), 2000);
@@ -382,15 +383,15 @@ private:
         const bool isWell = worstState(m_result.problems) == State::Ok;
         const bool isWhole = m_facts.unread.isEmpty();
         const auto mended = std::ranges::max_element(m_findings, {}, [](const FileFinding &each) {
-            return std::tuple(each.evidence.contains(u"recovered"), !each.is(Code::LogRestartLoop), each.until);
+            return std::tuple(each.evidence->logged.hasRecovered, !each.is(Code::LogRestartLoop), each.until);
         });
-        const auto isPast = [](const Finding &each) { return each.evidence.contains(u"quietMs"); };
+        const auto isPast = [](const Finding &each) { return bool(each.evidence->logged.quietMs); };
         QString &summary = m_result.summary;
         if (m_result.nodes.empty()) {
             summary = m_phrases.text({QT_TRANSLATE_NOOP("Wording", "These files hold nothing that can be judged.")});
         } else if (!isWell) {
             m_result.verdict = m_result.problems.front().story.sentence;
-        } else if (isWhole && mended != m_findings.end() && mended->evidence.contains(u"recovered")) {
+        } else if (isWhole && mended != m_findings.end() && mended->evidence->logged.hasRecovered) {
             m_result.verdict = mended->row < 0 ? mended->message : resolved(mended->message);
         } else if (isWhole && !m_coverage.isTooThin() && std::ranges::any_of(m_findings, isPast)) {
             summary = m_phrases.text(
@@ -445,9 +446,9 @@ QJsonObject toJson(const BundleJudgement &judgement)
         listed.prepend(finding.json);
         for (const QJsonValue each : std::as_const(listed)) {
             QJsonObject json = each.toObject();
-            QJsonObject evidence = each[u"evidence"].toObject();
-            evidence.insert(u"quotes", QJsonArray::fromStringList(finding.lines));
-            json.insert(u"evidence", evidence);
+            QJsonObject quoted = each[u"evidence"].toObject();
+            quoted.insert(u"quotes", QJsonArray::fromStringList(finding.lines));
+            json.insert(u"evidence", quoted);
             findings.append(json);
         }
     }

@@ -112,12 +112,12 @@ std::vector<FileFinding> hungStops(const BundleFacts &facts, const LogJudgement 
                  .severity = logs.end() - entry.at > 7 * logtime::Day ? Severity::Info : Severity::Warning,
                  .all = {row, asked, entry.at, 1},
                  .nodes = {{entry.node, part}},
-                 .evidence = {{u"stopMs"_s, entry.at - asked}, {u"over"_s, true}}},
+                 .evidence = Evidence{.logged = {.stopMs = entry.at - asked}, .isOver = true}},
                 texts));
             if (const QString program = serviceNameOf(logs, entry); !program.isEmpty())
-                found.evidence.insert(u"program", program);
+                found.evidence.edit().logged.program = program;
             if (entry.isOfDependency())
-                found.evidence.insert(u"ofDependency", true);
+                found.evidence.edit().details.set({"ofDependency", true});
             break;
         }
     }
@@ -127,11 +127,13 @@ std::vector<FileFinding> hungStops(const BundleFacts &facts, const LogJudgement 
 QString upgradeBefore(const BundleFacts &facts, const LogJudgement &logged, const FileProblem &problem)
 {
     const LogIndex &logs = *facts.logs;
-    const auto has = [&problem](QStringView key) {
-        return std::ranges::any_of(problem.findings,
-                                   [key](const Finding &each) { return each.evidence.contains(key); });
+    const auto isOnlyOfRequests = [](const Finding &each) {
+        return each.evidence->users.proxyStatus || each.evidence->logged.hasOnlyStatus;
     };
-    if (!(has(u"proxyStatus") || has(u"onlyStatus")) || has(u"versionAfter") || has(u"earlier"))
+    const auto hasOwnPast = [](const Finding &each) {
+        return each.evidence->logged.versionAfter || each.evidence->logged.earlier;
+    };
+    if (std::ranges::none_of(problem.findings, isOnlyOfRequests) || std::ranges::any_of(problem.findings, hasOwnPast))
         return {};
     const qint64 began = problem.since.toMSecsSinceEpoch() + logtime::Minute; // requests fail during the restart, too
     LogTexts texts(logs);
@@ -143,11 +145,11 @@ QString upgradeBefore(const BundleFacts &facts, const LogJudgement &logged, cons
                 continue;
             LogFinding there{.all = {*start}, .nodes = {{logs[*start].node, {*start, began}}}};
             addVersionChange(logs, process, {}, texts, there);
-            if (!there.evidence.isEmpty())
+            if (there.evidence)
                 return facts.phrases().say(
                     {QT_TRANSLATE_NOOP("Wording", "It began when the version changed from {before} to {after}.")},
-                    {{"before", there.evidence.value(u"versionBefore").toString()},
-                     {"after", there.evidence.value(u"versionAfter").toString()}});
+                    {{"before", *there.evidence->logged.versionBefore},
+                     {"after", *there.evidence->logged.versionAfter}});
         }
     }
     return {};

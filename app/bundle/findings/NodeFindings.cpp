@@ -4,6 +4,7 @@
 #include "health/ConfigDifference.h"
 #include "health/rules/Grouping.h"
 #include "health/rules/JobRule.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/Phrases.h"
 #include "redaction/Redaction.h"
 #include "stacks/Places.h"
@@ -45,7 +46,7 @@ public:
     }
 
 private:
-    FileFinding &add(Code code, std::vector<TargetId> nodes, const QJsonObject &evidence, const QStringList &lines)
+    FileFinding &add(Code code, std::vector<TargetId> nodes, const EvidencePtr &evidence, const QStringList &lines)
     {
         return m_found.emplace_back(FileFinding{{code, defaultSeverity(code), std::move(nodes), evidence, {}}, lines});
     }
@@ -70,10 +71,10 @@ private:
         if (!grouping.differs())
             return nullptr;
         FileFinding &finding =
-            add(code, grouping.named, grouping.evidence(m_facts.file, keys.isEmpty() ? u"versions"_s : u"hashes"_s),
-                keys.mid(0, 20));
+            add(code, grouping.named,
+                keys.isEmpty() ? grouping.asVersions(m_facts.file) : grouping.asHashes(m_facts.file), keys.mid(0, 20));
         if (!keys.isEmpty())
-            finding.evidence.insert(u"keys", QJsonArray::fromStringList(keys.mid(0, 100)));
+            finding.evidence.edit().compared.keys = keys.mid(0, 100);
         for (const auto &[value, nodes] : keys.isEmpty() ? grouping.groups : Grouping().groups) {
             for (const TargetId id : nodes)
                 finding.lines << u"%1: %2"_s.arg(m_facts.file.targetName(id), value);
@@ -123,7 +124,7 @@ private:
                                            : *letters.insert(all, u"configuration %1"_s.arg(letters.size() + 1));
         };
         if (FileFinding *found = addMismatch(Code::ConfigMismatch, combination, keys))
-            found->evidence.insert(u"maskedOnly", false);
+            found->evidence.edit().details.set({"maskedOnly", false});
     }
 
     void compareFiles()
@@ -138,7 +139,7 @@ private:
             const FileDifference difference = FileDifference::between(files);
             const auto variant = [&](const NodeFacts &node) { return difference.variants[m_facts.idOf(node).value]; };
             if (FileFinding *found = addMismatch(Code::ConfigMismatch, variant, difference.keys)) {
-                found->evidence.insert(u"file", kind.first);
+                found->evidence.edit().file = kind.first;
                 found->severity = Severity::Warning;
             }
         }
@@ -164,10 +165,10 @@ private:
             const QString component =
                 key.startsWith("file_"_L1) ? u"filestore"_s : Wording::plain(key.left(key.size() - 7), 64);
             if (std::ranges::any_of(m_facts.reported,
-                                    [&](const Finding &each) { return each.evidence[u"component"] == component; }))
+                                    [&](const Finding &each) { return each.evidence->subject.component == component; }))
                 continue;
             add(Code::ComponentFailed, nodes,
-                {{u"component"_s, component}, {u"message"_s, Wording::plain(what.second, 1000)}},
+                Evidence{.subject = {.component = component}, .said = {.message = Wording::plain(what.second, 1000)}},
                 {u"%1, diagnostics: %2: FAIL"_s.arg(m_facts.file.targetName(nodes.front()), key)});
             if (component != "filestore"_L1 && component != "ldap"_L1)
                 m_found.back().severity = Severity::Warning;
@@ -179,7 +180,7 @@ private:
         for (const NodeFacts &node : m_facts.nodes) {
             if (node.mostConnections > 0)
                 add(Code::LogDatabasePoolExhausted, {m_facts.idOf(node)},
-                    {{u"kind"_s, u"pool"_s}, {u"most"_s, node.mostConnections}},
+                    Evidence{.answer = {.kind = u"pool"_s}, .details = {{"most", node.mostConnections}}},
                     {u"nodes/%1/metrics.txt: %2 of %3 connections in use"_s.arg(
                         node.name, QString::number(node.connectionsInUse), QString::number(node.mostConnections))});
         }
@@ -189,20 +190,20 @@ private:
     {
         for (const NodeFacts &node : m_facts.nodes) {
             std::vector<FileFinding> stops = hungStops(m_facts, m_logged, node);
-            for (QJsonObject evidence : stuckEvidence(node.dumps)) {
+            for (const QJsonObject &place : stuckEvidence(node.dumps)) {
                 QString quote = u"%1: %2 of %3 wait in %4"_s.arg(
-                    node.dumpPaths.back(), QString::number(evidence[u"waiting"].toInt()),
-                    QString::number(node.dumps.back().total), evidence[u"function"].toString());
-                if (evidence[u"locked"].toBool())
+                    node.dumpPaths.back(), QString::number(place[u"waiting"].toInt()),
+                    QString::number(node.dumps.back().total), place[u"function"].toString());
+                if (place[u"locked"].toBool())
                     quote += u", for a lock"_s;
-                if (const int minutes = evidence[u"waitMinutes"].toInt(); minutes > 1)
+                if (const int minutes = place[u"waitMinutes"].toInt(); minutes > 1)
                     quote += u", one of them for %1 minutes"_s.arg(minutes);
-                evidence.insert(u"saved", true);
-                FileFinding &found = add(Code::GoroutinesWaiting, {m_facts.idOf(node)}, evidence, {quote});
+                FileFinding &found = add(Code::GoroutinesWaiting, {m_facts.idOf(node)}, evidenceFrom(place), {quote});
+                found.evidence.edit().details.set({"saved", true});
                 found.path = node.dumpPaths.back();
-                if (evidence.contains(u"stopping") && !stops.empty()) { // the dump is of the process that was killed
-                    stops.front().evidence.insert(u"stopping", true);
-                    found.evidence.insert(u"over", true);
+                if (place.contains(u"stopping") && !stops.empty()) { // the dump is of the process that was killed
+                    stops.front().evidence.edit().details.set({"stopping", true});
+                    found.evidence.edit().isOver = true;
                     std::tie(found.severity, found.until) = std::tuple(stops.front().severity, stops.front().until);
                 }
             }
@@ -255,11 +256,13 @@ private:
                                : container.status == ContainerState::Status::Restarting ? u"restarting"_s
                                                                                         : u"stopped"_s;
         const QString said = Wording::plain(Redaction().text(runs ? container.checkOutput : container.error), 400);
-        QJsonObject evidence{{u"container"_s, container.name.isEmpty() ? u"in "_s + path : container.name},
-                             {u"reason"_s, reason},
-                             {u"exitCode"_s, container.exitCode}};
-        const bool lacksProgram = runs && !container.missingProgram.isEmpty();
-        evidence.insert(lacksProgram ? u"missing" : u"detail", lacksProgram ? container.missingProgram : said);
+        Evidence evidence{.said = {.reason = reason},
+                          .container = container.name.isEmpty() ? QString(u"in "_s + path) : container.name,
+                          .details = {{"exitCode", container.exitCode}}};
+        if (runs && !container.missingProgram.isEmpty())
+            evidence.missingProgram = container.missingProgram;
+        else
+            evidence.said.detail = said;
         FileFinding &found = add(Code::ContainerFailing, nodesOf(container), evidence,
                                  {u"%1: %2"_s.arg(path, said.isEmpty() ? reason : said)});
         found.path = path;

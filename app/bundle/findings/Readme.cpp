@@ -23,7 +23,7 @@ QString periodOf(const FileProblem &problem, const BundleJudgement &judgement)
 {
     const FileFinding &cause = problem.cause();
     const QString since = reportTime(problem.since);
-    if (const QDateTime next = timeIn(cause.evidence[u"nextStart"]); next.isValid())
+    if (const QDateTime next = *cause.evidence->logged.nextStart; next.isValid())
         return u"between %1 and %2 UTC"_s.arg(since, reportTime(next));
     if (problem.since.msecsTo(problem.until) >= 1000)
         return u"from %1 to %2 UTC"_s.arg(since, reportTime(problem.until));
@@ -188,9 +188,9 @@ QString seenText(const FileProblem &problem, const BundleJudgement &judgement)
     QString text = problem.since.isValid() ? periodOf(problem, judgement) : QString();
     if (!cause.path.isEmpty())
         text += u" in "_s + Wording::plain(cause.path, 200);
-    if (const QDateTime earlier = timeIn(cause.evidence[u"earlier"]); earlier.isValid() && earlier < problem.since)
+    if (const QDateTime earlier = *cause.evidence->logged.earlier; earlier.isValid() && earlier < problem.since)
         text += u"; also as early as "_s + reportTime(earlier);
-    if (const QDateTime later = timeIn(cause.evidence[u"later"]); later > problem.until)
+    if (const QDateTime later = *cause.evidence->logged.later; later > problem.until)
         text += u"; also as late as "_s + reportTime(later);
     return text.trimmed();
 }

@@ -120,10 +120,10 @@ bool lastsToTheEnd(const FileFinding &finding)
 {
     // Files that differ show no failure, and a health check that cannot run shows nothing of the server.
     if (finding.is(Code::ContainerFailing))
-        return finding.severity > Severity::Info && !finding.evidence.contains(u"missing");
+        return finding.severity > Severity::Info && !finding.evidence->missingProgram;
     if (familyOf(finding.code) == Family::Consistency && !finding.since.isValid())
         return false;
-    return finding.isFailure() && !finding.evidence[u"over"].toBool() && !finding.evidence[u"silent"].toBool();
+    return finding.isFailure() && finding.evidence->isOver != true && !finding.evidence->logged.isSilent;
 }
 
 bool stopsEverything(const FileFinding &finding, const BundleJudgement &judgement, const LastSigns &last)
@@ -138,7 +138,7 @@ bool stopsEverything(const FileFinding &finding, const BundleJudgement &judgemen
                              : Vital.contains(finding.code) || familyOf(finding.code) == Family::Nodes;
     const bool hasServed = finding.until.isValid() && last.used > finding.until.toMSecsSinceEpoch() - logtime::Minute &&
                            last.used > finding.since.toMSecsSinceEpoch();
-    return finding.evidence.contains(u"lastWords") ||
+    return finding.evidence->logged.isLastWords ||
            (finding.severity == Severity::Critical && isEverywhere && isVital && !hasServed);
 }
 
@@ -235,7 +235,7 @@ EndReading readEnd(const BundleJudgement &judgement, const LogJudgement &logged)
     if (const std::optional<EndReading> failure = lastingFailure(judgement, last))
         return *failure;
     for (const FileFinding &each : judgement.findings) {
-        if (each.severity > Severity::Info && each.evidence[u"silent"].toBool() && !each.is(Code::LogRestartLoop) &&
+        if (each.severity > Severity::Info && each.evidence->logged.isSilent && !each.is(Code::LogRestartLoop) &&
             succeededAgain(*judgement.logs, each) == 0)
             return unknownState(
                 QT_TRANSLATE_NOOP("Wording", "the errors have ceased, but what failed is not seen to succeed"));

@@ -34,14 +34,14 @@ void checkActivities(Examination &exam)
         checkProcessors(exam);
     if (!isOfActivity(cause.code))
         return;
-    if (cause.evidence[u"timeIn"] == "elsewhere"_L1)
+    if (cause.evidence->users.timeIn == "elsewhere"_L1)
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "database queries do not account for the extra time"), {});
-    if (const int status = cause.evidence[u"proxyStatus"].toInt(); status > 0)
+    if (const int status = *cause.evidence->users.proxyStatus; status > 0)
         exam.found(status == LoggedAttempts::LeftEarly
                        ? QT_TRANSLATE_NOOP("Wording", "the access log shows that users gave up waiting for an answer")
                        : QT_TRANSLATE_NOOP("Wording", "the access log shows HTTP {status} for the last failed attempt"),
                    {{"status", QString::number(status)}});
-    else if (cause.evidence[u"refused"].toBool())
+    else if (cause.evidence->users.areRefused == true)
         exam.found(
             QT_TRANSLATE_NOOP(
                 "Wording", "the usual successes are missing, although the nodes count few or no server errors for it"),
@@ -54,7 +54,7 @@ void checkActivities(Examination &exam)
         if (each.level == ActivityState::Level::Ok && each.perMinute > 0)
             working << activityTitle(*each.type, exam.wording);
     }
-    if (!working.isEmpty() && cause.evidence[u"shared"].toBool()) // their states are those of the whole cluster
+    if (!working.isEmpty() && cause.evidence->isShared == true) // their states are those of the whole cluster
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "still working: {activities}"),
                       {{"activities", exam.phrases.list(working, 8)}});
 }

@@ -76,7 +76,7 @@ std::vector<Step> adviceFor(const ClusterState &state, const Problem &problem, c
 {
     constexpr std::size_t MostSteps = 3;
     for (const Finding &root : problem.roots) {
-        if (root.evidence.contains(PendingMigrationKey))
+        if (root.evidence->pendingMigration)
             return wording.advice(*state.file, root);
     }
     const Examination exam = examine(state, problem, wording);
@@ -85,14 +85,14 @@ std::vector<Step> adviceFor(const ClusterState &state, const Problem &problem, c
     if (cause.code == Code::AuthRejected && problem.roots.size() > 1) // each node has a finding of its own
         cause.targets = problem.blamed;
     if (const QString manager = commonManager(state); !offersShell(manager))
-        cause.evidence.insert(u"manager", manager);
+        cause.evidence.edit().part.manager = manager;
     const std::vector<Step> rest = adviceAfter(exam.done, exam.phrases, cause);
     // A cause that the log names goes before what the host suggests.
-    if (steps.empty() || (problem.cause().evidence.contains(u"log") && !exam.isSettled))
+    if (steps.empty() || (problem.cause().evidence->log && !exam.isSettled))
         steps.insert(steps.begin(), rest.begin(), rest.end());
     else if (isStarved(cause) && state.file->nodes.size() > 1 && !rest.empty()) // users come first
         steps.insert(steps.begin(), rest.front());
-    if (cause.evidence.contains(ChangeKey))
+    if (cause.evidence->change)
         steps.insert(steps.begin(), undoStep(exam.phrases, cause));
     if (steps.empty())
         steps.emplace_back().text = exam.phrases.text({QT_TRANSLATE_NOOP(

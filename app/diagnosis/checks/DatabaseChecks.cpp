@@ -66,7 +66,7 @@ void checkConnections(Examination &exam, const TargetState &server, const Databa
         return;
     const bool isCrowded = status.connections >= 0.8 * status.available;
     const Finding *reported = exam.problem.find(Code::DatabaseConnections);
-    if (!reported || reported->evidence.contains(u"name"))
+    if (!reported || reported->evidence->subject.name)
         exam.foundIf(
             isCrowded,
             !status.limitedBy.isEmpty()
@@ -120,7 +120,7 @@ void checkPools(Examination &exam)
 
 bool mayWaitForStatements(const Finding &finding)
 {
-    const QString timeIn = finding.evidence[u"timeIn"].toString();
+    const QString timeIn = *finding.evidence->users.timeIn;
     return finding.code == Code::ClusterOverloaded ||
            (finding.code == Code::ActivitySlow && (timeIn.isEmpty() || timeIn == u"query" || timeIn == u"database"));
 }

@@ -24,11 +24,8 @@ namespace {
 std::vector<const TargetState *> comparedNodes(const ClusterState &state, const Finding &finding)
 {
     std::set<QString> names;
-    const QJsonObject hashes = finding.evidence.value("hashes"_L1).toObject();
-    for (const auto &group : hashes) {
-        for (const auto &name : group.toArray())
-            names.insert(name.toString());
-    }
+    for (const QStringList &group : *finding.evidence->compared.hashes)
+        names.insert(group.begin(), group.end());
     std::vector<const TargetState *> nodes;
     for (const TargetStatePtr &target : state.targets) {
         const auto &config = target->facts.config;
@@ -92,9 +89,7 @@ std::vector<DifferentSetting::Side> sidesOf(const QString &key, const std::vecto
 std::vector<DifferentSetting> differentSettings(const ClusterState &state, const Finding &finding)
 {
     std::vector<DifferentSetting> result;
-    QStringList keys;
-    for (const auto &key : finding.evidence.value("keys"_L1).toArray())
-        keys.append(key.toString());
+    QStringList keys = *finding.evidence->compared.keys;
     if (finding.code != Code::ConfigMismatch || keys.isEmpty())
         return result;
     const std::vector<const TargetState *> nodes = comparedNodes(state, finding);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/Examination.h"
 #include "health/catalogue/AdviceContext.h"
+#include "health/state/EvidenceJson.h"
 
 namespace rollcall {
 
@@ -12,7 +13,7 @@ void Examination::add(ProblemCheck::Result result, const char *clause, Arguments
 
 void Examination::fix(const TargetState &node, const StepText &step, const QJsonObject &values)
 {
-    const Finding subject{problem.cause().code, problem.severity, {node.id}, values, {}};
+    const Finding subject{problem.cause().code, problem.severity, {node.id}, evidenceFrom(values), {}};
     fixes.push_back(AdviceContext(phrases, subject).step(step));
 }
 

@@ -18,8 +18,8 @@ std::set<TargetId> nodesWithDumps(const Problem &problem)
     std::set<TargetId> nodes;
     for (const auto *findings : {&problem.roots, &problem.effects}) {
         for (const Finding &finding : *findings) {
-            if (hasTrait(finding.code, Trait::InDumps) || finding.evidence[u"kind"] == "timeout"_L1 ||
-                finding.evidence.contains(u"timeoutMs"))
+            if (hasTrait(finding.code, Trait::InDumps) || finding.evidence->answer.kind == "timeout"_L1 ||
+                finding.evidence->answer.timeoutMs)
                 nodes.insert(finding.targets.begin(), finding.targets.end());
         }
     }
@@ -30,7 +30,7 @@ std::set<TargetId> nodesWithDumps(const Problem &problem)
 QString excessClause(const Phrases &phrases, const Finding &cause, TargetId node, const QJsonObject &place)
 {
     if (cause.code != Code::GoroutinesWaiting || cause.targets != std::vector{node} || !place[u"lasting"].toBool() ||
-        cause.evidence[u"function"] != place[u"function"])
+        cause.evidence->part.function != place[u"function"].toString())
         return placeClause(phrases, phrases.names({node}), place);
     const char *text =
         place.contains(u"before")

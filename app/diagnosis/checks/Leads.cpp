@@ -60,13 +60,13 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
         if (leads.nodes.size() < MostNodes && id.index() < state.targets.size() && state.file->isNode(id))
             leads.nodes.push_back(&state.target(id));
     }
-    leads.limits =
-        problem.find(Code::AnswerSlow) || cause.code == Code::ActivitySlow || cause.evidence[u"kind"] == "timeout"_L1;
+    leads.limits = problem.find(Code::AnswerSlow) || cause.code == Code::ActivitySlow ||
+                   cause.evidence->answer.kind == "timeout"_L1;
     if (isStarved(cause))
         return leads;
-    const QString component = cause.evidence[u"component"].toString();
+    const QString component = *cause.evidence->subject.component;
     const Family family = codeFamilies[std::size_t(cause.code)];
-    leads.process = cause.code == Code::NodeUnhealthy || cause.evidence[u"log"][u"known"] == "port"_L1 ||
+    leads.process = cause.code == Code::NodeUnhealthy || cause.evidence->log->evidence->logged.known == "port"_L1 ||
                     (!leads.nodes.empty() && !isUrlWell(leads.nodes.front()->facts) && family == Family::Membership) ||
                     traits.testFlag(Trait::OfProcess) || problem.find(Code::LogPortTaken) ||
                     problem.find(Code::LogStartFailed) ||
@@ -75,7 +75,7 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
     leads.requests = traits.testFlag(Trait::OfRequests);
     // Without a part, all that the requests need are suspects.
     const QStringList checks = problem.part ? problem.part->checks : QStringList();
-    const bool isUnclear = !problem.part && cause.evidence.contains(u"timeoutMs") && !component.isEmpty();
+    const bool isUnclear = !problem.part && cause.evidence->answer.timeoutMs && !component.isEmpty();
     leads.database = isUnclear || traits.testFlag(Trait::OfDatabase) ||
                      (problem.part ? checks.contains(u"database") && family != Family::Database
                                    : leads.requests && entryOf(cause.code).rank >= Rank::Requests);
@@ -93,8 +93,8 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
 QStringList differingKeys(const Finding &finding)
 {
     if (finding.code == Code::ConfigMismatch)
-        return tellingFirst(namesIn(finding.evidence[u"keys"]));
-    const QString setting = finding.evidence[u"setting"].toString();
+        return tellingFirst(*finding.evidence->compared.keys);
+    const QString setting = *finding.evidence->subject.setting;
     return finding.code == Code::SettingMismatch && setting.contains(u'.') ? QStringList{setting} : QStringList();
 }
 

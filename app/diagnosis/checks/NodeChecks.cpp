@@ -19,7 +19,7 @@ std::optional<Finding> firstLoggedCause(const Examination &exam)
 {
     for (const auto *findings : {&exam.problem.roots, &exam.problem.effects}) {
         for (const Finding &finding : *findings) {
-            if (std::optional<Finding> logged = loggedCause(*exam.state.file, finding.evidence))
+            if (std::optional<Finding> logged = loggedCause(*exam.state.file, *finding.evidence))
                 return logged;
         }
     }
@@ -62,12 +62,14 @@ void checkLog(Examination &exam)
     if (const std::optional<Finding> logged = firstLoggedCause(exam)) {
         exam.done.insert(Look::Log);
         const FindingText text(exam.phrases, *logged, logged->targets);
-        if (!text.has(u"holderPid") && !text.has(u"stillTaken"))
+        const Evidence &evidence = *logged->evidence;
+        if (!evidence.logged.holderPid && !evidence.logged.isStillTaken)
             exam.checks.push_back(
                 {ProblemCheck::Result::Found, exam.phrases.sentence({clausesWithCause(text).constFirst()})});
-        else if (text.has(u"logged"))
+        else if (!evidence.said.logged->isEmpty())
             exam.found(QT_TRANSLATE_NOOP("Wording", "{node} logged: {words}"),
-                       {{"node", text.word(u"node")}, {"words", text.word(u"logged", 300)}});
+                       {{"node", Wording::plain(exam.state.file->targetName(logged->targets.front()), 120)},
+                        {"words", Wording::plain(*evidence.said.logged, 300)}});
         return;
     }
     if (exam.leads.nodes.empty() || !isExplainedByLogs(exam.problem.cause().code))
@@ -97,10 +99,10 @@ void checkSettings(Examination &exam)
     if (!exam.leads.settings)
         return;
     Finding first = exam.problem.cause();
-    first.evidence.insert(u"keys"_s, QJsonArray::fromStringList(differingKeys(first).mid(0, MostSettings)));
+    first.evidence.edit().compared.keys = differingKeys(first).mid(0, MostSettings);
     // At the start of a sentence, a file's key would get a capital letter.
-    const char *text = first.evidence.contains(u"file") ? QT_TRANSLATE_NOOP("Wording", "setting {clause}: {why}")
-                                                        : QT_TRANSLATE_NOOP("Wording", "{clause}: {why}");
+    const char *text = first.evidence->file ? QT_TRANSLATE_NOOP("Wording", "setting {clause}: {why}")
+                                            : QT_TRANSLATE_NOOP("Wording", "{clause}: {why}");
     for (const DifferentSetting &setting : differentSettings(exam.state, first)) {
         exam.found(text, {{"clause", setting.key}, {"why", exam.wording.values(*exam.state.file, setting)}});
         exam.checks.back().setting = setting.key;

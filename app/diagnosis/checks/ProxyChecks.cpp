@@ -26,10 +26,9 @@ void checkProxy(Examination &exam)
 {
     const ClusterFile &file = *exam.state.file;
     if (const Finding &cause = exam.problem.cause();
-        cause.evidence.contains(u"ledTo") && cause.code != Code::ProxyUnreachable)
-        exam.found(
-            QT_TRANSLATE_NOOP("Wording", "the public name now leads to {leadsTo} instead of {ledTo}"),
-            {{"leadsTo", cause.evidence[u"leadsTo"].toString()}, {"ledTo", cause.evidence[u"ledTo"].toString()}});
+        cause.evidence->proxy.ledTo && cause.code != Code::ProxyUnreachable)
+        exam.found(QT_TRANSLATE_NOOP("Wording", "the public name now leads to {leadsTo} instead of {ledTo}"),
+                   {{"leadsTo", *cause.evidence->proxy.leadsTo}, {"ledTo", *cause.evidence->proxy.ledTo}});
     if (familyOf(exam.problem.cause().code) != Family::Proxy || !file.hasProxy() || exam.state.targets.empty() ||
         Operations::ofProxy(proxyKindOf(exam.state)).collected.empty())
         return;

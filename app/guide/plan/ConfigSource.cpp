@@ -134,8 +134,8 @@ void keepOwnSettings(ProcedureRequest &request, const ClusterState &state)
 
 bool isRepairable(const ClusterState &state, const Finding &finding)
 {
-    if (!isSettingsMismatch(finding.code) || !finding.evidence[u"majority"].isString() ||
-        finding.evidence.contains(u"file") || finding.targets.empty())
+    if (!isSettingsMismatch(finding.code) || !finding.evidence->compared.majority->has_value() ||
+        finding.evidence->file || finding.targets.empty())
         return false;
     const TargetState &odd = state.target(finding.targets.front());
     return finding.code == Code::ConfigMismatch || !isLikeMost(odd, comparablePeers(state, odd));

@@ -4,6 +4,7 @@
 
 #include "base/JsonReading.h"
 #include "health/catalogue/Regression.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/Phrases.h"
 
 #include <QJsonArray>
@@ -34,7 +35,7 @@ QString valueText(const QJsonValue &value, const Phrases &phrases, const Wording
         return phrases.list(names);
     }
     if (value[u"worse"].isString())
-        return Regression::reason(phrases, value.toObject());
+        return Regression::reason(phrases, *evidenceFrom(value.toObject()));
     if (value[u"text"].isString())
         return GuideText::fromJson(value.toObject()).in(language);
     if (value.isObject()) {

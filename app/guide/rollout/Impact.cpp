@@ -85,10 +85,10 @@ void ImpactMeter::skipWarningsOf(const ClusterState &state, const QString &added
     }
 }
 
-void ImpactMeter::noteHold(const QJsonObject &hold)
+void ImpactMeter::noteHold(const EvidencePtr &hold)
 {
-    if (hold.contains(u"refusals"))
-        m_impact.addFailedOfUsers(hold[u"refusals"].toInteger());
+    if (hold->work.refusals)
+        m_impact.addFailedOfUsers(qRound64(*hold->work.refusals));
 }
 
 void ImpactMeter::noteIncidents(const ClusterState &state)

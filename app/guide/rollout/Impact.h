@@ -56,7 +56,7 @@ public:
     /// `knowsWork` is false if the watch has yet to learn what is planned, and so takes that for faults.
     void observe(const ClusterState &state, bool knowsWork = true);
     /// Adds the refusals for which the procedure is held; others may be the users' own mistakes.
-    void noteHold(const QJsonObject &hold);
+    void noteHold(const EvidencePtr &hold);
     const std::optional<Outage> &outage() const { return m_outage; }
     /// Whether harm was seen that `recorded` lacks. A long outage is news each time that its failures have doubled.
     bool hasNewsSince(const Impact &recorded) const;

@@ -5,6 +5,7 @@
 #include "base/JsonReading.h"
 #include "base/Url.h"
 #include "cluster/RuleSettings.h"
+#include "health/state/EvidenceJson.h"
 #include "health/state/PlannedWorkJson.h"
 #include "platform/NamedFile.h"
 #include "platform/SavedFile.h"
@@ -233,8 +234,8 @@ PlannedWork OngoingWork::read(const ClusterFile &file, const QString &folder)
     for (Author &author : authors(file, folder)) {
         if (!author.isRunning)
             author.work.stop = author.isInForce(file, QDateTime::currentDateTimeUtc())
-                                   ? author.about.value(StopIfEnded).toObject()
-                                   : QJsonObject();
+                                   ? evidenceFrom(author.about.value(StopIfEnded).toObject())
+                                   : EvidencePtr();
         if (author.isRunning || !author.work.isEmpty())
             combine(all, author.work);
     }
@@ -251,9 +252,9 @@ void OngoingWork::combine(PlannedWork &all, const PlannedWork &told)
     all.isRollback = all.isRollback || told.isRollback;
     if (told.reconfiguringUntil.isValid())
         all.reconfiguringUntil = told.reconfiguringUntil;
-    if (all.hold.isEmpty())
+    if (!all.hold)
         all.hold = told.hold;
-    if (all.stop.isEmpty())
+    if (!all.stop)
         all.stop = told.stop;
     if (!all.upgrade)
         all.upgrade = told.upgrade;

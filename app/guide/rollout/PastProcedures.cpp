@@ -8,6 +8,7 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/Hold.h"
+#include "health/state/EvidenceJson.h"
 
 #include <QDir>
 
@@ -34,7 +35,7 @@ std::optional<PastRollback> pastRollbackOf(const RolloutState &state)
         return std::nullopt;
     const QJsonObject account = priorAccountOf(*state.plan);
     PastRollback rollback{state.plan->cluster, request.to, state.startedAt};
-    if (const QJsonObject hold = account[u"hold"].toObject(); !hold.isEmpty())
+    if (const EvidencePtr hold = evidenceFrom(account[u"hold"].toObject()))
         rollback.cause = soak::reasonOf(hold);
     else
         rollback.cause.text = account[u"cause"].toString();

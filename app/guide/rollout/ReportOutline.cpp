@@ -9,6 +9,7 @@
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/RunProofs.h"
 #include "guide/soak/Hold.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/Phrases.h"
 
 namespace rollcall {
@@ -106,8 +107,9 @@ private:
                                 {{"from", Wording::plain(plan.from)}, {"to", Wording::plain(plan.to)}})
                 : say(QT_TRANSLATE_NOOP("Wording", "Complete at {time}."))};
         // It names a reason only if the guide saw one. People also roll back for reasons of their own.
-        const QJsonObject hold = plan.isRollback() ? priorAccountOf(plan).value(u"hold").toObject() : m_state.lastHold;
-        if (!hold.isEmpty())
+        const EvidencePtr hold =
+            plan.isRollback() ? evidenceFrom(priorAccountOf(plan).value(u"hold").toObject()) : m_state.lastHold;
+        if (hold)
             sentences << m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The change had been put on hold: {reason}")},
                                        {{"reason", soak::reasonOf(hold).in(m_language)}});
         const char *doubt =
@@ -119,7 +121,7 @@ private:
             sentences << say(doubt);
         return {plan.isRollback()            ? RolledBack
                 : !m_state.overrides.empty() ? Overridden
-                : !hold.isEmpty()            ? WasOnHold
+                : hold                       ? WasOnHold
                 : doubt                      ? Unproven
                                              : Held,
                 sentences.join(u' ')};

@@ -16,6 +16,7 @@
 #include "guide/soak/Hold.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/state/Databases.h"
+#include "health/state/EvidenceJson.h"
 
 #include <QJsonArray>
 #include <algorithm>
@@ -68,9 +69,9 @@ struct OldNodes
 
 OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
 {
-    QJsonObject hold = soak::holdOf(state);
-    if (hold.isEmpty())
-        hold = priorAccountOf(*state.plan).value(u"hold").toObject();
+    EvidencePtr hold = soak::holdOf(state);
+    if (!hold)
+        hold = evidenceFrom(priorAccountOf(*state.plan).value(u"hold").toObject());
     // Requests that were counted together with those of the new version say nothing about the old one.
     const auto isMixed = [&](const Finding &finding) {
         return isOfActivity(finding.code) && std::ranges::any_of(cluster.targets, [&](const TargetStatePtr &node) {
@@ -92,7 +93,7 @@ OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
         };
         if (std::ranges::any_of(cluster.findings,
                                 [&](const Finding &each) { return isTrouble(each) && !isMixed(each); }) ||
-            (hold.contains(u"ofOld") && hold.value(u"on").toArray().contains(name)))
+            (hold->work.isOfOld && hold->work.on->contains(name)))
             old.troubled.append(name);
         else if (std::ranges::none_of(cluster.findings, isTrouble) &&
                  evaluateGate({.kind = GateKind::Healthy, .nodes = {name}}, cluster, {}).holds())

@@ -308,7 +308,7 @@ void Rollout::compare()
     if (m_state.current()->isSoak)
         m_trial->setSoak(soakLeft() == Milliseconds(0) ? Soak::Over : Soak::Running);
     m_trial->observe(*m_cluster, soak::sidesOf(m_state, *m_cluster), soak::holdToCheck(m_state));
-    if (soak::holdOf(m_state).isEmpty())
+    if (!soak::holdOf(m_state))
         m_meter.noteHold(m_trial->regression());
 }
 
@@ -490,7 +490,7 @@ bool Rollout::advanceSoak()
         disturbedBy(QT_TRANSLATE_NOOP("Wording", "The cluster was not watched for a while."));
     if (disturbance) {
         m_calmSince.reset();
-        if (std::exchange(m_disturbance, *disturbance).isEmpty() && soak::holdOf(m_state).isEmpty()) {
+        if (std::exchange(m_disturbance, *disturbance).isEmpty() && !soak::holdOf(m_state)) {
             RolloutEvent disturbed = newEvent(Kind::Disturbed);
             disturbed.evidence = *disturbance;
             std::ignore = record(disturbed);

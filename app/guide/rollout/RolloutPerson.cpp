@@ -105,15 +105,15 @@ Result<void> Rollout::overrideGate(const QString &gate, const QString &reason)
 
 bool Rollout::canSetAside() const
 {
-    const QJsonObject hold = soak::holdOf(m_state);
-    return m_trial && !hold.isEmpty() && !hold.contains(u"ofOld") && !hold.contains(u"checking") &&
-           !m_state.openRun() && (!m_cluster->file->kubernetes || !m_trial->sides().unchanged.isEmpty()) &&
+    const EvidencePtr hold = soak::holdOf(m_state);
+    return m_trial && hold && !hold->work.isOfOld && !hold->work.isChecking && !m_state.openRun() &&
+           (!m_cluster->file->kubernetes || !m_trial->sides().unchanged.isEmpty()) &&
            soak::canSetAside(*m_state.plan, *m_state.current());
 }
 
 Result<void> Rollout::setAside()
 {
-    if (soak::holdOf(m_state).contains(u"checking"))
+    if (soak::holdOf(m_state)->work.isChecking)
         return Error{u"rollout.not_allowed"_s, u"the fix is being checked; wait for the result, or roll back"_s};
     if (!canSetAside())
         return Error{u"rollout.not_allowed"_s, u"this needs a step that is on hold, and other nodes that can serve"_s};
@@ -217,8 +217,8 @@ PlannedWork Rollout::expectations() const
 {
     PlannedWork work = expectationsOf(m_state, m_cluster ? m_cluster->file.get() : nullptr);
     work.hold = soak::holdOf(m_state);
-    if (!work.hold.isEmpty() && isOutOfProxy(m_state, work.hold.value(u"on")[0].toString()))
-        work.hold.insert(u"drained", true);
+    if (work.hold && isOutOfProxy(m_state, work.hold->work.on->value(0)))
+        work.hold.edit().work.isDrained = true;
     return work;
 }
 

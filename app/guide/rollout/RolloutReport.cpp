@@ -10,6 +10,7 @@
 #include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Hold.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/Phrases.h"
 #include "redaction/CommandOutput.h"
 #include "redaction/PeopleFilter.h"
@@ -303,9 +304,9 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
             return state.gates.contains(gate.id) && !state.isPassed(gate) &&
                    state.gates.at(gate.id).verdict == GateResult::Verdict::NotYet;
         });
-        const QJsonObject hold = soak::holdOf(open);
-        account[u"hold"] = hold;
-        if (!hold.isEmpty()) {
+        const EvidencePtr hold = soak::holdOf(open);
+        account[u"hold"] = evidenceJson(*hold);
+        if (hold) {
             while (!soak::comparingGate(step)) // past the steps that set its nodes aside
                 ++step;
             account[u"step"] = step->title.english();

@@ -8,6 +8,7 @@
 #include "guide/rollout/Standing.h"
 #include "guide/run/Unlocking.h"
 #include "guide/soak/Comparison.h"
+#include "health/state/EvidenceJson.h"
 
 #include <QDir>
 #include <QFile>
@@ -263,14 +264,14 @@ void RolloutSession::publishWork()
     } else if (m_leftAt && !state.isOver()) {
         planned.stop = evidenceOfEnd(*state.plan);
         if (m_rollout->cluster() && areUsersCutOff(*m_rollout))
-            planned.stop.insert(u"cutsOff"_s, true);
+            planned.stop.edit().work.cutsOff = true;
     }
     const bool isChanged = planned != m_published;
     m_published = std::move(planned);
     QJsonObject about{{u"title"_s, state.plan->title.toJson()},
                       {u"step"_s, state.current() ? state.current()->title.toJson() : QJsonObject()}};
     if (m_goAhead || m_leftAt)
-        about.insert(OngoingWork::StopIfEnded, evidenceOfEnd(*state.plan));
+        about.insert(OngoingWork::StopIfEnded, evidenceJson(*evidenceOfEnd(*state.plan)));
     const bool isNews = std::exchange(m_publishedAbout, about) != about;
     if (m_work && (isChanged || isNews || !m_workTrouble.isEmpty())) {
         const Result<void> written = m_work->update(m_published, about);

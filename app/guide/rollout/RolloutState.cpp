@@ -4,6 +4,7 @@
 
 #include "guide/rollout/FormerJournals.h"
 #include "guide/rollout/OwnPlan.h"
+#include "health/state/EvidenceJson.h"
 
 #include <algorithm>
 #include <array>
@@ -343,7 +344,8 @@ void RolloutState::take(const RolloutEvent &event)
         break;
     case Kind::Gate:
         gates[event.gate] = {event.verdict, event.evidence, event.utc, event.seenAt, event.isProven};
-        lastHold = event.evidence.values.value(u"hold").toObject(lastHold);
+        if (const EvidencePtr hold = evidenceFrom(event.evidence.values.value(u"hold").toObject()))
+            lastHold = hold;
         if (event.verdict == GateResult::Verdict::NotYet && current() &&
             std::ranges::count(current()->entry, event.gate, &Gate::id) > 0 &&
             plan->gate(event.gate)->kind != GateKind::NoOpenTransactions) // no reason to touch the proxy

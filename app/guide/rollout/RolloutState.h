@@ -102,7 +102,7 @@ struct RolloutState
     Milliseconds soak{0};
     Baseline before;
     QJsonObject figuresBefore;
-    QJsonObject lastHold; ///< its evidence, also once it is over; empty: there was none
+    EvidencePtr lastHold; ///< also once it is over; null: there was none
     QDateTime startedAt;
     QDateTime endedAt;   ///< invalid: it goes on
     QDateTime calmSince; ///< Soaking: nothing was red since

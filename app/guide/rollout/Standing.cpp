@@ -142,7 +142,7 @@ GuideText usersNow(const Rollout &rollout)
     if (outage)
         return guideText(QT_TRANSLATE_NOOP("Wording", "Requests through the proxy are failing."));
     const QStringList serving = servingNodes(rollout.state(), cluster).names;
-    QStringList held = soak::holdOf(rollout.state())[u"on"].toVariant().toStringList();
+    QStringList held = *soak::holdOf(rollout.state())->work.on;
     held.removeIf([&serving](const QString &node) { return !serving.contains(node); });
     if (!held.isEmpty())
         return guideText(QT_TRANSLATE_NOOP("Wording", "Any users who reach {nodes} may be affected."),

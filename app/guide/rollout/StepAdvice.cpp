@@ -212,8 +212,8 @@ std::vector<Step> remedyFor(const Finding &down, const ClusterState &cluster, co
     const auto starts = [&retry](const Step &step) {
         return step.does == Does::Start || step.command == retry.command;
     };
-    if (!down.evidence.contains(u"hostCause") && !down.evidence[u"log"].toObject().contains(u"step") &&
-        !down.evidence.contains(PendingMigrationKey) && std::ranges::none_of(steps, starts))
+    if (!down.evidence->host.cause && !down.evidence->log->evidence->step && !down.evidence->pendingMigration &&
+        std::ranges::none_of(steps, starts))
         steps.push_back(retry);
     return steps;
 }
@@ -223,8 +223,8 @@ std::vector<Step> remedyFor(const Finding &down, const ClusterState &cluster, co
 std::optional<StepAdvice> failureOf(const QStringList &nodes, const ClusterState &cluster, const Wording &wording)
 {
     for (const Finding &finding : cluster.findings) {
-        const std::optional<Finding> logged = loggedCause(*cluster.file, finding.evidence);
-        if ((!logged && !finding.evidence.contains(u"hostCause")) ||
+        const std::optional<Finding> logged = loggedCause(*cluster.file, *finding.evidence);
+        if ((!logged && !finding.evidence->host.cause) ||
             !nodes.contains(cluster.file->targetName(logged.value_or(finding).targets.front())))
             continue;
         StepAdvice advice{aboutCause(logged ? QT_TRANSLATE_NOOP("Wording", "From the log: {cause}") : "{cause}",
@@ -263,9 +263,9 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
     if (!isOnlyUnknown)
         std::erase_if(unsafe, isUnknown);
     StepAdvice advice;
-    const QJsonObject hold = soak::holdOf(state);
+    const EvidencePtr hold = soak::holdOf(state);
     for (const GateStatus &each : unsafe) {
-        if (each.gate.kind == GateKind::Confirmed && !hold.isEmpty())
+        if (each.gate.kind == GateKind::Confirmed && hold)
             advice.details.push_back(soak::reasonOf(hold));
         else if (std::ranges::count(advice.details, each.result.evidence) == 0)
             advice.details.push_back(each.result.evidence);
@@ -395,7 +395,7 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
         std::ranges::find_if(rollout.gates(), [&rollout](const GateStatus &each) { return rollout.awaits(each); });
     if (!step || state.isPaused || !step->request.isEmpty() || awaited == rollout.gates().end() ||
         &*awaited == rollout.question() || awaited->gate.kind == GateKind::BackgroundMigrations ||
-        !soak::holdOf(state).isEmpty() || (rollout.trial() && rollout.trial()->needsTime()) || hazardOf(rollout))
+        soak::holdOf(state) || (rollout.trial() && rollout.trial()->needsTime()) || hazardOf(rollout))
         return std::nullopt;
     if (std::optional<StepAdvice> unplanned = adviceOnVersion(rollout))
         return unplanned;

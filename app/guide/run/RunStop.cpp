@@ -136,15 +136,15 @@ std::optional<RunStop> failureOfRuns(const Rollout &rollout, std::size_t accepte
 std::optional<RunStop> stopByHold(const Rollout &rollout)
 {
     const RolloutState &state = rollout.state();
-    const QJsonObject hold = soak::holdOf(state);
-    if (hold.isEmpty() || hold.contains(u"checking"))
+    const EvidencePtr hold = soak::holdOf(state);
+    if (!hold || hold->work.isChecking)
         return std::nullopt;
     const auto isFixed = [&state](const Gate &gate) {
         return gate.kind == GateKind::Confirmed && state.isPassed(gate);
     };
     if (soak::isAside(*state.current()) && std::ranges::any_of(state.current()->entry, isFixed))
         return std::nullopt;
-    return RunStop{StopKind::Held, {soak::reasonOf(hold)}, hold[u"on"].toVariant().toStringList()};
+    return RunStop{StopKind::Held, {soak::reasonOf(hold)}, *hold->work.on};
 }
 
 std::optional<RunStop> dangerOf(const Rollout &rollout, bool countsOutage)
@@ -158,7 +158,7 @@ std::optional<RunStop> dangerOf(const Rollout &rollout, bool countsOutage)
     if (const std::optional<StepAdvice> hazard = isSeen ? hazardOf(rollout) : std::nullopt)
         return RunStop{StopKind::Unsafe, *hazard};
     if (const GuideText &trouble = rollout.disturbance();
-        state.phase == RolloutPhase::Soaking && !trouble.isEmpty() && soak::holdOf(state).isEmpty())
+        state.phase == RolloutPhase::Soaking && !trouble.isEmpty() && !soak::holdOf(state))
         return RunStop{StopKind::Unsafe, {trouble}};
     return std::nullopt;
 }
@@ -178,7 +178,7 @@ std::optional<RunStop> overdueOf(const Rollout &rollout, const RunScope &scope, 
         return undone;
     if (auto failed = step && quiet >= 10s ? failedStart(rollout, quiet > limit, wording) : std::nullopt)
         return failed;
-    if ((rollout.trial() && rollout.trial()->needsTime()) || !soak::holdOf(state).isEmpty())
+    if ((rollout.trial() && rollout.trial()->needsTime()) || soak::holdOf(state))
         return std::nullopt;
     for (const GateStatus &each : rollout.gates()) {
         // What cannot be seen falls to the go-ahead only after a wait of up to three minutes.
@@ -195,7 +195,7 @@ std::optional<RunStop> overdueOf(const Rollout &rollout, const RunScope &scope, 
     return std::nullopt;
 }
 
-QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout)
+EvidencePtr evidenceOf(const RunStop &stop, const Rollout &rollout)
 {
     static const std::map<StopKind, QLatin1StringView> Words{
         {StopKind::Login, "login"_L1},      {StopKind::Failed, "failed"_L1},     {StopKind::NoStart, "no-start"_L1},
@@ -213,22 +213,21 @@ QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout)
     QString detail = (stop.kind == StopKind::Login ? stop.advice.details.front() : stop.advice.headline).english();
     if (const ProcedureStep *step = plan.step(stop.step); step && stop.kind != StopKind::Login)
         detail = u"at the step “%1”: %2"_s.arg(step->title.english(), detail);
-    QJsonObject evidence{
-        {u"why"_s, word->second},
-        {u"procedure"_s, kindWordOf(plan)},
-        {u"step"_s, stop.step},
-        {u"on"_s, namesValue(stop.hosts)},
-        {u"detail"_s, rollout.withoutKnownSecrets(detail.endsWith(u'.') ? detail.chopped(1) : detail)}};
+    Evidence evidence{
+        .said = {.detail = rollout.withoutKnownSecrets(detail.endsWith(u'.') ? detail.chopped(1) : detail)},
+        .work = {.on = stop.hosts},
+        .step = stop.step,
+        .details = {{"why", word->second}, {"procedure", kindWordOf(plan)}}};
     if (!plan.to.isEmpty())
-        evidence.insert(u"version"_s, plan.to);
+        evidence.version = plan.to;
     if (areUsersCutOff(rollout))
-        evidence.insert(u"cutsOff"_s, true);
+        evidence.work.cutsOff = true;
     return evidence;
 }
 
-QJsonObject evidenceOfEnd(const ProcedurePlan &plan)
+EvidencePtr evidenceOfEnd(const ProcedurePlan &plan)
 {
-    return {{u"why"_s, u"ended"_s}, {u"procedure"_s, kindWordOf(plan)}};
+    return Evidence{.details = {{"why", u"ended"_s}, {"procedure", kindWordOf(plan)}}};
 }
 
 } // namespace rollcall

@@ -53,8 +53,8 @@ std::optional<RunStop> overdueOf(const Rollout &rollout, const RunScope &scope, 
                                  const QString &trouble, const Wording &wording);
 
 /// The evidence of `upgrade.stopped`. Empty if the person needs no alert, or gets another.
-QJsonObject evidenceOf(const RunStop &stop, const Rollout &rollout);
+EvidencePtr evidenceOf(const RunStop &stop, const Rollout &rollout);
 /// The same for a run that has ended halfway.
-QJsonObject evidenceOfEnd(const ProcedurePlan &plan);
+EvidencePtr evidenceOfEnd(const ProcedurePlan &plan);
 
 } // namespace rollcall

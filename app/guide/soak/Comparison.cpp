@@ -12,6 +12,16 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall::soak {
 
+using Worse = Evidence::Work::Worse;
+
+static Evidence moreFailures(const Attempts &own, const Attempts &usual)
+{
+    return {.users = {.doMostFail = own.failed() > own.worked},
+            .work = {.worse = Worse::Failures},
+            .figures = {.failed = own.failed(), .attempts = own.count()},
+            .details = {{"usualFailed", usual.failed()}, {"usualAttempts", usual.count()}}};
+}
+
 void Comparison::countFrom(const ClusterState &state)
 {
     for (const TargetStatePtr &target : state.targets) {
@@ -97,7 +107,7 @@ bool Comparison::readAccessLog(const ClusterState &state)
     return true;
 }
 
-void Comparison::observe(const ClusterState &state, const Sides &sides, const QJsonObject &held)
+void Comparison::observe(const ClusterState &state, const Sides &sides, const EvidencePtr &held)
 {
     const bool wasPatient = age() < Patience;
     m_now = state.at;
@@ -147,7 +157,7 @@ Sample Comparison::sampleOf(const Readings &readings, int way) const
     Sample sample{.sum = {.isPresent = true},
                   .age = age(),
                   .isOfCrowd = m_crowded.contains(way),
-                  .isFixed = m_held.contains(u"checking")};
+                  .isFixed = m_held->work.isChecking};
     for (const Reading &each : readings) {
         const Tally added = each.figures.tally(way);
         sample.sum.attempts += added.attempts;
@@ -161,13 +171,14 @@ Sample Comparison::sampleOf(const Readings &readings, int way) const
 Row Comparison::weigh(int way, const Sample &sample, const std::vector<Tally> &usual, bool isOfOld) const
 {
     const Activity &activity = *activityWays()[std::size_t(way)].activity;
-    const QString held = m_held[u"way"] == nameOfWay(way) && m_held.contains(u"ofOld") == isOfOld
-                             ? m_held[u"worse"].toString()
-                             : QString();
-    const double heldShare =
-        held == u"failures" ? m_held[u"failed"].toDouble() / std::max(1.0, m_held[u"attempts"].toDouble()) : 0;
+    const bool isHeld = m_held->work.way == nameOfWay(way) && m_held->work.isOfOld == isOfOld;
+    const double heldShare = isHeld && m_held->work.worse == Worse::Failures
+                                 ? *m_held->figures.failed / std::max(1.0, *m_held->figures.attempts)
+                                 : 0;
     const Level failures = weighFailures(sample, usual, heldShare);
-    Row row{.activity = &activity, .level = std::max(failures, weighTime(sample, usual, activity, held == u"time"))};
+    Row row{.activity = &activity,
+            .level =
+                std::max(failures, weighTime(sample, usual, activity, isHeld && m_held->work.worse == Worse::Time))};
     if (row.level == Level::Checking)
         row.workedSinceFix = (heldShare > 0 ? sample.sinceFault(heldShare) : sample.sum.attempts).worked;
     if (row.level != Level::Worse)
@@ -176,25 +187,23 @@ Row Comparison::weigh(int way, const Sample &sample, const std::vector<Tally> &u
     const Attempts theirs = std::ranges::max(usual, {}, [](const Tally &each) {
                                 return std::min(each.attempts.count(), EnoughAttempts);
                             }).attempts;
-    if (failures == Level::Worse)
-        row.evidence = {{u"worse"_s, u"failures"_s},          {u"failed"_s, own.failed()},
-                        {u"attempts"_s, own.count()},         {u"usualFailed"_s, theirs.failed()},
-                        {u"usualAttempts"_s, theirs.count()}, {u"most"_s, own.failed() > own.worked},
-                        {u"refusals"_s, own.refused}};
-    else
-        row.evidence = {{u"worse"_s, u"time"_s},
-                        {u"ms"_s, std::round(1000 * sample.typicalSeconds())},
-                        {u"usualMs"_s, std::round(1000 * theirs.meanSeconds())}};
-    row.evidence.insert(u"activity", activity.id);
-    row.evidence.insert(u"way", nameOfWay(way));
-    if (m_logged)
-        row.evidence.insert(u"atProxy", true);
-    if (isOfOld)
-        row.evidence.insert(u"ofOld", true);
+    Evidence &evidence = row.evidence.edit();
+    if (failures == Level::Worse) {
+        evidence = moreFailures(own, theirs);
+        evidence.work.refusals = own.refused;
+    } else {
+        evidence = {.work = {.worse = Worse::Time},
+                    .figures = {.ms = std::round(1000 * sample.typicalSeconds())},
+                    .details = {{"usualMs", std::round(1000 * theirs.meanSeconds())}}};
+    }
+    evidence.subject.activity = activity.id;
+    evidence.work.way = nameOfWay(way);
+    evidence.work.isAtProxy = m_logged.has_value();
+    evidence.work.isOfOld = isOfOld;
     return row;
 }
 
-QJsonObject Comparison::collapse(const Figures &ownPast, const Figures &recent) const
+EvidencePtr Comparison::collapse(const Figures &ownPast, const Figures &recent) const
 {
     const auto isOfUsers = [](int way) { return activityWays()[std::size_t(way)].counted.isEmpty(); };
     const auto isSound = [](const Attempts &some) { return some.broken <= 0.1 * some.count(); };
@@ -230,17 +239,11 @@ QJsonObject Comparison::collapse(const Figures &ownPast, const Figures &recent) 
     for (const Reading &each : m_unchanged)
         peers.add(each.figures);
     const Attempts own = sumOf(failing), usual = sumOf(sumOf(peers).count() >= EnoughAttempts ? peers : ownPast);
-    QJsonObject evidence{{u"worse"_s, u"failures"_s},
-                         {u"failed"_s, own.failed()},
-                         {u"attempts"_s, own.count()},
-                         {u"usualFailed"_s, usual.failed()},
-                         {u"usualAttempts"_s, usual.count()},
-                         {u"most"_s, own.failed() > own.worked},
-                         {u"ofAnyKind"_s, true},
-                         {u"activity"_s, activityWays()[std::size_t(way)].activity->id},
-                         {u"way"_s, nameOfWay(way)}};
-    if (m_logged)
-        evidence.insert(u"atProxy", true);
+    Evidence evidence = moreFailures(own, usual);
+    evidence.subject.activity = activityWays()[std::size_t(way)].activity->id;
+    evidence.work.way = nameOfWay(way);
+    evidence.work.isAtProxy = m_logged.has_value();
+    evidence.work.isOfAnyKind = true;
     return evidence;
 }
 
@@ -249,7 +252,7 @@ void Comparison::compareActivities()
     const Figures ownPast = m_logged ? Figures::fromJson(m_before.value(u"logged")) : before(m_sides.changed);
     const Figures theirPast = before(m_sides.unchanged);
     const Figures recent = Figures::fromJson(m_before.value(u"recent"));
-    const QJsonObject collapsed = collapse(ownPast, recent);
+    const EvidencePtr collapsed = collapse(ownPast, recent);
     for (int way = 0; way < std::ssize(activityWays()); ++way) {
         const bool isUnproven = activityWays()[std::size_t(way)].isUnproven;
         if (isUnproven && !activityWays()[std::size_t(way)].isPublic)
@@ -264,7 +267,7 @@ void Comparison::compareActivities()
                          .level = ofOld.level == Level::Worse ? Level::Shared : Level::TooFew};
             row = std::ranges::max(row, ofOld, {}, &Row::level);
         }
-        if (collapsed[u"way"] == nameOfWay(way) && collapsed[u"activity"] == row.activity->id)
+        if (collapsed->work.way == nameOfWay(way) && collapsed->subject.activity == row.activity->id)
             row = {.activity = row.activity, .level = Level::Worse, .evidence = collapsed};
         if (isUnproven && row.level < Level::Checking) // a sign-on can only be seen to fail
             continue;
@@ -298,24 +301,25 @@ void Comparison::comparePlugins(const ClusterState &state, Figures unchanged)
     unchanged.add(before(m_sides.changed));
     const QStringList expected = unchanged.plugins.value_or(QStringList()),
                       running = changed.plugins.value_or(QStringList());
-    const bool isHeld = m_held.value(u"worse") == "plugins"_L1;
+    const bool isHeld = m_held->work.worse == Worse::Plugins;
     if (expected.isEmpty() && !isHeld)
         return;
     const auto lost = std::ranges::find_if(expected, [&running](const QString &id) { return !running.contains(id); });
     Row row{.kind = Row::Kind::Plugins, .fresh = {double(running.size())}, .usual = {double(expected.size())}};
     if (changed.plugins && lost == expected.end())
         row.level = Level::Same;
-    else if (isHeld && m_held.contains(u"checking") && !(changed.plugins && isSettled))
+    else if (isHeld && m_held->work.isChecking && !(changed.plugins && isSettled))
         row.level = Level::Checking;
     else if (isHeld || changed.plugins)
         row.level = isHeld || isSettled ? Level::Worse : Level::Unclear;
-    row.evidence = {{u"worse"_s, u"plugins"_s}, {u"plugin"_s, lost == expected.end() ? QString() : lost->left(190)}};
+    row.evidence = Evidence{.subject = {.plugin = lost == expected.end() ? QString() : lost->left(190)},
+                            .work = {.worse = Worse::Plugins}};
     m_rows.push_back(row);
 }
 
 void Comparison::compareGoroutines(const Figures &unchanged)
 {
-    const bool isHeld = m_held.value(u"worse") == "goroutines"_L1;
+    const bool isHeld = m_held->work.worse == Worse::Goroutines;
     const double now = m_changed.empty() ? 0 : m_changed.back().figures.goroutines;
     if (now == 0 && !isHeld)
         return;
@@ -323,33 +327,34 @@ void Comparison::compareGoroutines(const Figures &unchanged)
     for (const Reading &each : m_changed)
         counts[thirdOf(each.at)].push_back(each.figures.goroutines);
     const double usual = unchanged.goroutines > 0 ? unchanged.goroutines : before({}).goroutines;
-    m_rows.push_back({.kind = Row::Kind::Goroutines,
-                      .level = weighGoroutines(counts, usual, age(), isHeld, m_held.contains(u"checking")),
-                      .fresh = {now},
-                      .usual = {usual},
-                      .evidence = {{u"worse"_s, u"goroutines"_s}, {u"count"_s, now}, {u"usual"_s, usual}}});
+    m_rows.push_back(
+        {.kind = Row::Kind::Goroutines,
+         .level = weighGoroutines(counts, usual, age(), isHeld, m_held->work.isChecking),
+         .fresh = {now},
+         .usual = {usual},
+         .evidence =
+             Evidence{.work = {.worse = Worse::Goroutines}, .count = qRound64(now), .details = {{"usual", usual}}}});
 }
 
-QJsonObject Comparison::regression() const
+EvidencePtr Comparison::regression() const
 {
     const auto isHeld = [this](const Row &row) {
-        return row.level >= Level::Checking &&
-               (row.activity ? m_held[u"activity"] == row.activity->id : row.evidence[u"worse"] == m_held[u"worse"]);
+        return row.level >= Level::Checking && (row.activity ? m_held->subject.activity == row.activity->id
+                                                             : row.evidence->work.worse == m_held->work.worse);
     };
     const bool isWorse = !m_rows.empty() && m_rows.front().level == Level::Worse;
     if (const auto row = std::ranges::find_if(m_rows, isHeld);
         row != m_rows.end() && (row->level == Level::Worse || !isWorse)) {
-        QJsonObject held = m_held;
-        held.insert(u"checking", isWorse ? QJsonValue(QJsonValue::Undefined) : true);
+        EvidencePtr held = m_held;
+        held.edit().work.isChecking = !isWorse;
         return held;
     }
     if (!isWorse)
         return {};
-    QJsonObject evidence = m_rows.front().evidence;
-    evidence.insert(u"on",
-                    QJsonArray::fromStringList(evidence.contains(u"ofOld") ? m_sides.unchanged : m_sides.changed));
+    Evidence evidence = *m_rows.front().evidence;
+    evidence.work.on = evidence.work.isOfOld ? m_sides.unchanged : m_sides.changed;
     if (!m_sides.version.isEmpty())
-        evidence.insert(u"version", m_sides.version);
+        evidence.version = m_sides.version;
     return evidence;
 }
 

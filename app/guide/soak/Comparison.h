@@ -27,7 +27,7 @@ struct Row
     const Activity *activity = nullptr;
     Level level = Level::TooFew;
     Attempts fresh = {}, usual = {}; ///< other kinds have their number in `worked`
-    QJsonObject evidence = {};       ///< of `upgrade.held`, if it is worse
+    EvidencePtr evidence = {};       ///< of `upgrade.held`, if it is worse
     double workedSinceFix = 0;       ///< Checking
 };
 
@@ -41,15 +41,15 @@ public:
     /// Before the first observe(): the nodes' requests count from this state on.
     void countFrom(const ClusterState &state);
     /// `held` is what was found to be worse earlier. It stays so until it is seen to be good.
-    void observe(const ClusterState &state, const Sides &sides, const QJsonObject &held);
+    void observe(const ClusterState &state, const Sides &sides, const EvidencePtr &held);
 
     const Sides &sides() const { return m_sides; }
     /// Whether the access log stands in for metrics. It compares all nodes together with the time before.
     bool isByAccessLog() const { return m_logged.has_value(); }
     /// Those that are worse come first.
     const std::vector<Row> &rows() const { return m_rows; }
-    /// Empty if nothing is clearly worse. Has `checking` while a fix is being proven.
-    QJsonObject regression() const;
+    /// Null if nothing is clearly worse.
+    EvidencePtr regression() const;
     /// Whether a little more time should decide.
     bool needsTime() const;
     enum class Soak { None, Running, Over };
@@ -84,8 +84,8 @@ private:
     Figures before(const QStringList &nodes) const;
     Sample sampleOf(const Readings &readings, int way) const;
     Row weigh(int way, const Sample &sample, const std::vector<Tally> &usual, bool isOfOld) const;
-    /// Evidence that the changed nodes fail whatever users ask; empty if they do not.
-    QJsonObject collapse(const Figures &ownPast, const Figures &recent) const;
+    /// Evidence that the changed nodes fail whatever users ask; null if they do not.
+    EvidencePtr collapse(const Figures &ownPast, const Figures &recent) const;
     void compareActivities();
     void comparePlugins(const ClusterState &state, Figures unchanged);
     void compareGoroutines(const Figures &unchanged);
@@ -93,7 +93,7 @@ private:
     QJsonObject m_before;
     Milliseconds m_window;
     Sides m_sides;
-    QJsonObject m_held;
+    EvidencePtr m_held;
     std::optional<TimePoint> m_begunAt; ///< the first reading of a changed node
     std::optional<TimePoint> m_firstLook;
     TimePoint m_now;

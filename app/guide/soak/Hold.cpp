@@ -4,6 +4,7 @@
 
 #include "cluster/Roles.h"
 #include "guide/gates/Judging.h"
+#include "health/state/EvidenceJson.h"
 
 using namespace Qt::StringLiterals;
 
@@ -58,8 +59,8 @@ Sides sidesOf(const RolloutState &state, const ClusterState &cluster)
 
 GateResult resultOf(const Comparison &comparison)
 {
-    if (const QJsonObject worse = comparison.regression(); !worse.isEmpty())
-        return gates::result(GateResult::Verdict::NotYet, "{hold}", {{u"hold"_s, worse}});
+    if (const EvidencePtr worse = comparison.regression())
+        return gates::result(GateResult::Verdict::NotYet, "{hold}", {{u"hold"_s, evidenceJson(*worse)}});
     const CanaryTest &test = comparison.test();
     if (test.result == CanaryTest::Result::Failed)
         return gates::result(GateResult::Verdict::NotYet,
@@ -100,28 +101,28 @@ GateResult resultOf(const Comparison &comparison)
     return open;
 }
 
-GuideText reasonOf(const QJsonObject &hold)
+GuideText reasonOf(const EvidencePtr &hold)
 {
-    return {.text = u"{hold}"_s, .values = {{u"hold"_s, hold}}};
+    return {.text = u"{hold}"_s, .values = {{u"hold"_s, evidenceJson(*hold)}}};
 }
 
-QJsonObject holdOf(const RolloutState &state)
+EvidencePtr holdOf(const RolloutState &state)
 {
     // While its nodes are set aside, the step that is held is not the current one.
     for (std::size_t i = state.step; state.current() && i < state.plan->steps.size(); ++i) {
         if (const Gate *gate = comparingGate(&state.plan->steps[i]))
             return state.gates.contains(gate->id) && !state.isPassed(*gate)
-                       ? state.gates.at(gate->id).evidence.values[u"hold"].toObject()
-                       : QJsonObject();
+                       ? evidenceFrom(state.gates.at(gate->id).evidence.values[u"hold"].toObject())
+                       : EvidencePtr();
     }
     return {};
 }
 
-QJsonObject holdToCheck(const RolloutState &state)
+EvidencePtr holdToCheck(const RolloutState &state)
 {
-    QJsonObject hold = holdOf(state);
-    if (!hold.isEmpty() && state.gates.at(comparingGate(state.current())->id).since < state.times[state.step].enteredAt)
-        hold.insert(u"checking", true);
+    EvidencePtr hold = holdOf(state);
+    if (hold && state.gates.at(comparingGate(state.current())->id).since < state.times[state.step].enteredAt)
+        hold.edit().work.isChecking = true;
     return hold;
 }
 

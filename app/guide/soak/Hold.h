@@ -17,10 +17,10 @@ Sides sidesOf(const RolloutState &state, const ClusterState &cluster);
 GateResult resultOf(const Comparison &comparison);
 
 /// The evidence of `upgrade.held`; empty if the procedure is not on hold.
-QJsonObject holdOf(const RolloutState &state);
+EvidencePtr holdOf(const RolloutState &state);
 /// The same for the step's comparison. It has `checking` if the nodes were set aside and put back since it was last
 /// judged.
-QJsonObject holdToCheck(const RolloutState &state);
-GuideText reasonOf(const QJsonObject &hold);
+EvidencePtr holdToCheck(const RolloutState &state);
+GuideText reasonOf(const EvidencePtr &hold);
 
 } // namespace rollcall::soak

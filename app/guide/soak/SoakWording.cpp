@@ -48,12 +48,12 @@ const char *remarkOn(const Row &row)
     case Level::Worse:
         break;
     }
-    return row.level == Level::Shared || row.evidence.contains(u"ofOld")
+    return row.level == Level::Shared || row.evidence->work.isOfOld
                ? QT_TRANSLATE_NOOP("Wording", "the old nodes got worse")
                : QT_TRANSLATE_NOOP("Wording", "worse");
 }
 
-StepAdvice adviceWhileChecking(const Comparison &comparison, const QJsonObject &hold)
+StepAdvice adviceWhileChecking(const Comparison &comparison, const EvidencePtr &hold)
 {
     const auto row = std::ranges::find(comparison.rows(), Level::Checking, &Row::level);
     const bool isCounted = row != comparison.rows().end() && row->activity;
@@ -71,13 +71,13 @@ StepAdvice adviceWhileChecking(const Comparison &comparison, const QJsonObject &
                       : QT_TRANSLATE_NOOP("Wording", "Checking the fix."));
     advice.details = {
         {.text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Before the fix: {hold}")),
-         .values = {{u"hold"_s, hold}}},
+         .values = reasonOf(hold).values},
         {.text = QString::fromUtf8(
              isCounted
                  ? QT_TRANSLATE_NOOP("Wording", "The guide goes on once enough attempts have worked. If there are few "
                                                 "users, try it yourself on {nodes}.")
                  : QT_TRANSLATE_NOOP("Wording", "The guide goes on once it is sure. That may take a few minutes.")),
-         .values = {{u"nodes"_s, hold[u"on"]}}}};
+         .values = {{u"nodes"_s, namesValue(*hold->work.on)}}}};
     return advice;
 }
 
@@ -114,16 +114,17 @@ QList<QStringList> tableOf(const Comparison &comparison, const ProcedurePlan &pl
 
 std::optional<StepAdvice> adviceOnHold(const Rollout &rollout)
 {
-    const QJsonObject hold = holdOf(rollout.state());
-    if (hold.isEmpty() || !rollout.cluster())
+    const EvidencePtr hold = holdOf(rollout.state());
+    if (!hold || !rollout.cluster())
         return std::nullopt;
-    if (hold.contains(u"checking") && rollout.trial())
+    if (hold->work.isChecking && rollout.trial())
         return adviceWhileChecking(*rollout.trial(), hold);
     StepAdvice advice{reasonOf(hold)};
     const auto add = [&](const char *text) {
-        advice.details.push_back({.text = QString::fromUtf8(text), .values = {{u"nodes"_s, hold[u"on"]}}});
+        advice.details.push_back(
+            {.text = QString::fromUtf8(text), .values = {{u"nodes"_s, namesValue(*hold->work.on)}}});
     };
-    if (hold.contains(u"ofOld")) {
+    if (hold->work.isOfOld) {
         add(QT_TRANSLATE_NOOP("Wording", "These nodes still run the old version, and rolling back does not undo the "
                                          "migration. If the new version works, override this and upgrade them."));
         return advice;

@@ -14,17 +14,17 @@ namespace rollcall {
 Finding AccessEpisode::finding() const
 {
     const bool isMost = attempts.failed() > 0.55 * attempts.count();
+    const QJsonValue needs = activity->row[u"ways"][0][u"needs"];
     return {Code::ActivityFailing,
             isMost && activity->isEssential ? Severity::Critical : Severity::Warning,
             {},
-            {{u"activity"_s, activity->id},
-             {u"shared"_s, true},
-             {u"most"_s, isMost},
-             {u"needs"_s, activity->row[u"ways"][0][u"needs"]},
-             {u"attempts"_s, attempts.count()},
-             {u"failed"_s, attempts.failed()},
-             {u"refused"_s, attempts.refused > attempts.broken},
-             {u"proxyStatus"_s, status}},
+            Evidence{.subject = {.activity = activity->id},
+                     .users = {.proxyStatus = status,
+                               .areRefused = attempts.refused > attempts.broken,
+                               .doMostFail = isMost,
+                               .needs = needs.isArray() ? needs.toVariant().toStringList() : Stated<QStringList>()},
+                     .figures = {.failed = attempts.failed(), .attempts = attempts.count()},
+                     .isShared = true},
             QDateTime::fromMSecsSinceEpoch(from).toUTC()};
 }
 

@@ -30,7 +30,7 @@ bool partHarms(const Finding &cause, const PartSubject &part, const Finding &sym
         return false;
     // A replica that lags hides new rows. One that is down is not used.
     if (part.type->isOptional && part.type->kind == u"database")
-        return part.sign == PartSubject::Sign::Own && symptom.evidence[u"refused"].toBool();
+        return part.sign == PartSubject::Sign::Own && symptom.evidence->users.areRefused == true;
     if (part.sign != PartSubject::Sign::Own)
         return shareNode(cause, symptom) && (!part.type->isEach || part.isSamePart(PartSubject::of(symptom)));
     return entryOf(cause.code).scope == Scope::Database &&
@@ -41,22 +41,22 @@ bool partHarms(const Finding &cause, const PartSubject &part, const Finding &sym
 /// Whether the proxy got no answer for users because of it. A node that has long been gone gets no requests.
 bool leavesProxyWaiting(const Finding &cause, const Finding &symptom)
 {
-    const int status = symptom.evidence[u"proxyStatus"].toInt();
+    const int status = *symptom.evidence->users.proxyStatus;
     if (!isOfSilentNode(status))
         return false;
     // A proxy also gives up on nodes that keep users waiting. Then its errors are an effect.
     if (cause.code == Code::ProxyError)
-        return status == 502 || status == 503 || cause.evidence[u"status"].toInt(504) == 504;
+        return status == 502 || status == 503 || cause.evidence->answer.status.valueOr(504) == 504;
     return cause.code == Code::ProxyUnreachable ||
            (cause.code == Code::NodeUnreachable &&
-            (cause.evidence[u"kind"] == "timeout"_L1 || cause.since.secsTo(symptom.since) < 300));
+            (cause.evidence->answer.kind == "timeout"_L1 || cause.since.secsTo(symptom.since) < 300));
 }
 
 /// Our own check of an activity says how it fails, whereas the users' requests only say that it does.
 bool isCheckOf(const Finding &check, const Finding &symptom)
 {
     return check.code == Code::ProbeFailed && symptom.code == Code::ActivityFailing &&
-           check.evidence[u"activity"] == symptom.evidence[u"activity"];
+           check.evidence->subject.activity == symptom.evidence->subject.activity;
 }
 
 std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effect)
@@ -71,15 +71,15 @@ std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effec
         return isFailing && effect.code == Code::ActivitySlow &&
                (activityOf(effect) == activity || PartSubject::of(symptom).isSamePart(PartSubject::of(effect)));
     if (isFailedRequest(effect))
-        return activity->row[u"probes"].toArray().contains(effect.evidence[u"probe"].toString(u"file"_s));
+        return activity->row[u"probes"].toArray().contains(effect.evidence->subject.probe.valueOr(u"file"_s));
     if (effect.code == Code::AuthForbidden)
-        return isFailing &&
-               effect.evidence[u"probes"] == QJsonArray{QString(u"canary."_s + activity->row[u"probes"][0].toString())};
+        return isFailing && effect.evidence->answer.probes ==
+                                QStringList{QString(u"canary."_s + activity->row[u"probes"][0].toString())};
     if (familyOf(effect.code) == Family::Delivery) // the canary's time includes that of its post
         return !isFailing && activity->row[u"probes"].toArray().contains(u"post"_s);
     if (effect.code == Code::ErrorsAbovePeers)
         return isFailing && !isInBackground(*activity);
-    return activity->isOutage || symptom.evidence[u"timeIn"] == "database"_L1 || (activity->isTransfer && !isFailing)
+    return activity->isOutage || symptom.evidence->users.timeIn == "database"_L1 || (activity->isTransfer && !isFailing)
                ? std::nullopt
                : std::optional(false);
 }
@@ -90,8 +90,8 @@ const Activity *activityOf(const Finding &finding)
 {
     if (finding.code == Code::UpgradeHeld) // its figures are those of the moment when it began
         return nullptr;
-    if (finding.evidence.contains(u"activity"))
-        return activityNamed(finding.evidence[u"activity"].toString());
+    if (finding.evidence->subject.activity)
+        return activityNamed(*finding.evidence->subject.activity);
     if (isOver(finding) || finding.severity < Severity::Warning)
         return nullptr;
     const PartKind *part = PartSubject::of(finding).failing();
@@ -105,10 +105,10 @@ const Activity *activityOf(const Finding &finding)
 bool isSuspectOf(const Finding &symptom, const PartKind &part)
 {
     // The timers have shown where it waits.
-    if (symptom.evidence.contains(u"part"))
-        return symptom.evidence[u"part"] == part.kind ||
-               (part.kind == u"search" && symptom.evidence[u"needs"].toArray().contains(part.id));
-    const QJsonArray needs = symptom.evidence[u"needs"].toArray();
+    if (symptom.evidence->part.kind)
+        return symptom.evidence->part.kind == part.kind ||
+               (part.kind == u"search" && symptom.evidence->users.needs->contains(part.id));
+    const QStringList &needs = *symptom.evidence->users.needs;
     return needs.contains(part.id) || needs.contains(part.replaces);
 }
 
@@ -121,20 +121,20 @@ std::optional<bool> activityExplains(const Finding &cause, const Finding &effect
     if (leavesProxyWaiting(cause, effect) || isCheckOf(cause, effect))
         return true;
     if (cause.code == Code::ClusterOverloaded)
-        return !effect.evidence[u"refused"].toBool();
+        return effect.evidence->users.areRefused != true;
     const PartSubject part = PartSubject::of(cause);
     if (part.failing() && partHarms(cause, part, effect))
         return true;
     const Activity *activity = activityOf(effect);
     if (cause.code == Code::ErrorsHigh) // the same requests, counted twice
         return shareNode(cause, effect) && activity && !isInBackground(*activity) &&
-               (cause.evidence[u"share"].toDouble() >= 0.25 ||
-                (effect.code == Code::ActivityFailing && !effect.evidence[u"refused"].toBool()));
+               (*cause.evidence->figures.share >= 0.25 ||
+                (effect.code == Code::ActivityFailing && effect.evidence->users.areRefused != true));
     if (part.failing() || isFailedRequest(cause) ||
-        (cause.code == Code::VersionMismatch && effect.evidence[u"shared"].toBool()))
+        (cause.code == Code::VersionMismatch && effect.evidence->isShared == true))
         return false;
-    if (cause.evidence.contains(u"place") && cause.code == Code::GoroutinesWaiting)
-        return shareNode(cause, effect) && !effect.evidence[u"refused"].toBool() &&
+    if (cause.evidence->part.place && cause.code == Code::GoroutinesWaiting)
+        return shareNode(cause, effect) && effect.evidence->users.areRefused != true &&
                (!part.type || isSuspectOf(effect, *part.type));
     return std::nullopt;
 }

@@ -222,16 +222,15 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
     for (const Finding &finding : stable.findings) {
         if (Regression::isOutOfReach(finding, drained))
             continue;
-        const bool isHeldInUse = finding.code == Code::UpgradeHeld && !finding.evidence.contains(u"checking") &&
-                                 std::ranges::count(stable.plannedWork.drains, finding.evidence[u"on"][0].toString(),
+        const bool isHeldInUse = finding.code == Code::UpgradeHeld && !finding.evidence->work.isChecking &&
+                                 std::ranges::count(stable.plannedWork.drains, finding.evidence->work.on->value(0),
                                                     &PlannedWork::Work::node) == 0;
-        const Activity *type =
-            isHeldInUse ? activityNamed(finding.evidence[u"activity"].toString()) : activityOf(finding);
+        const Activity *type = isHeldInUse ? activityNamed(*finding.evidence->subject.activity) : activityOf(finding);
         const auto activity = std::ranges::find(activities, type, &ActivityState::type);
         if (activity == activities.end())
             continue;
         const bool isSlow = finding.code == Code::ActivitySlow || finding.code == Code::DeliverySlow ||
-                            finding.evidence[u"worse"].toString() == u"time";
+                            finding.evidence->work.worse == Evidence::Work::Worse::Time;
         activity->level = std::max(activity->level, isSlow ? ActivityLevel::Slow : ActivityLevel::Failing);
         activity->state = std::max({activity->state, State::Warning, stateOf(finding.severity)});
     }

@@ -44,10 +44,10 @@ constexpr TimeSink TimeSinks[] = {
      {{{QT_TRANSLATE_NOOP("Wording", "Check the load of the file store, and the network to it.")}}}},
 };
 
-const TimeSink *timeSinkOf(const QJsonObject &evidence)
+const TimeSink *timeSinkOf(const Evidence &evidence)
 {
     const auto *found = std::ranges::find_if(
-        TimeSinks, [&evidence](const TimeSink &each) { return evidence[u"timeIn"] == QLatin1StringView(each.name); });
+        TimeSinks, [&evidence](const TimeSink &each) { return evidence.users.timeIn == QLatin1StringView(each.name); });
     return found == std::end(TimeSinks) ? nullptr : found;
 }
 
@@ -65,10 +65,10 @@ QString activityLoss(const Phrases &phrases, const Finding &finding)
     if (!activity)
         return {};
     for (const QJsonValue way : activity->row[u"ways"].toArray()) {
-        if (way[u"whenFailing"].isString() && way[u"counted"] == finding.evidence[u"alone"])
+        if (way[u"whenFailing"].isString() && finding.evidence->users.loneWay == way[u"counted"].toString())
             return phrases.text({way[u"whenFailing"].toString().toUtf8().constData()});
     }
-    const bool isMost = finding.evidence[u"most"].toBool(!activity->isEssential);
+    const bool isMost = finding.evidence->users.doMostFail.value_or(!activity->isEssential);
     const QByteArray &text = finding.code == Code::ActivitySlow ? activity->slow
                              : isMost                           ? activity->failing
                                                                 : activity->partly;
@@ -78,7 +78,7 @@ QString activityLoss(const Phrases &phrases, const Finding &finding)
 QString activityBrief(const FindingText &finding)
 {
     const QString loss =
-        activityLoss(finding.phrases(), {finding.code(), Severity::Warning, {}, finding.evidence(), {}});
+        activityLoss(finding.phrases(), {finding.code(), Severity::Warning, {}, finding.finding().evidence, {}});
     return !loss.isEmpty()
                ? loss
                : finding.say({finding.code() == Code::ActivitySlow ? QT_TRANSLATE_NOOP("Wording", "requests are slow")
@@ -90,9 +90,9 @@ QString activityLossOnNodes(const FindingText &finding)
     if (finding.has(u"shared"))
         return activityBrief(finding);
     // What is only a part of the cluster's attempts may be all on these nodes.
-    Finding there{finding.code(), Severity::Warning, {}, finding.evidence(), {}};
+    Finding there{finding.code(), Severity::Warning, {}, finding.finding().evidence, {}};
     if (failsAlways(finding))
-        there.evidence.insert(u"most", true);
+        there.evidence.edit().users.doMostFail = true;
     return finding.say({QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")},
                        {{"loss", activityBrief(FindingText(finding.phrases(), there, there.targets))}});
 }
@@ -100,7 +100,7 @@ QString activityLossOnNodes(const FindingText &finding)
 QString activitySentence(const FindingText &finding)
 {
     const QString clause = activityLossOnNodes(finding);
-    const TimeSink *sink = timeSinkOf(finding.evidence());
+    const TimeSink *sink = timeSinkOf(*finding.finding().evidence);
     return sink ? finding.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
                               {{"clause", clause}, {"why", finding.say({sink->clause})}})
                 : clause;
@@ -141,15 +141,15 @@ Steps activityAdvice(const AdviceContext &situation)
     }();
     if (!situation.isEveryone() && situation.hasPeer())
         return ofNode;
-    if (const TimeSink *sink = timeSinkOf(situation.evidence()))
+    if (const TimeSink *sink = timeSinkOf(*situation.finding().evidence))
         return sink->steps;
     const auto own = byActivity.find(situation.word(u"activity"));
     if (own != byActivity.end() && !own->second.empty())
         return own->second.front().steps;
     // Counters do not give the status, but a post is not refused for something that is missing.
-    const QJsonObject &evidence = situation.evidence();
-    const bool isDenied = evidence[u"refused"].toBool() &&
-                          evidence[u"proxyStatus"].toInt(evidence[u"activity"] == "post"_L1 ? 403 : 0) == 403;
+    const Evidence &evidence = *situation.finding().evidence;
+    const bool isDenied = evidence.users.areRefused == true &&
+                          evidence.users.proxyStatus.valueOr(evidence.subject.activity == u"post" ? 403 : 0) == 403;
     return isDenied ? Steps(denied) : Steps(general);
 }
 

@@ -95,21 +95,22 @@ void ExtraTime::conclude()
                                           [](const Share &a, const Share &b) { return a.extra < b.extra; });
     // Store methods include their calls to the cache, and hooks their queries. So the innermost goes first.
     if (explains(u"cache"_s)) {
-        m_evidence = {{u"timeIn"_s, u"cache"_s}, {u"part"_s, u"cache"_s}};
+        m_evidence = Evidence{.users = {.timeIn = u"cache"_s}, .part = {.kind = u"cache"_s}};
     } else if (explains(u"query"_s)) {
-        m_evidence = {{u"timeIn"_s, u"database"_s}, {u"part"_s, u"database"_s}};
+        m_evidence = Evidence{.users = {.timeIn = u"database"_s}, .part = {.kind = u"database"_s}};
     } else if (largest != m_shares.cend() && explains(largest.key())) {
         const QStringList words = largest.key().split(u' ');
         const bool isHook = words.front() == u"hook";
-        m_evidence = {{u"timeIn"_s, words.front()},
-                      {u"part"_s, isHook ? u"plugin"_s : u"database"_s},
-                      {u"timer"_s, Wording::plain(words.value(1))},
-                      {u"timerMs"_s, std::round(1000 * std::min(largest->mean, 1e6))}};
+        m_evidence =
+            Evidence{.users = {.timeIn = words.front()},
+                     .part = {.kind = isHook ? u"plugin"_s : u"database"_s},
+                     .details = {{"timer", Wording::plain(words.value(1))},
+                                 {"timerMs", std::round(1000 * std::min(largest->mean, 1e6)), Details::Figure}}};
         if (isHook)
-            m_evidence.insert(u"timerOf", Wording::plain(words.value(2)));
+            m_evidence.edit().users.timerOf = Wording::plain(words.value(2));
     } else if (m_timed < m_extra / 5) {
-        m_evidence = {{u"timeIn"_s, u"elsewhere"_s}};
-    } else if (!m_evidence.contains(u"part")) {
+        m_evidence = Evidence{.users = {.timeIn = u"elsewhere"_s}};
+    } else if (!m_evidence->part.kind) {
         m_evidence = {};
     }
 }

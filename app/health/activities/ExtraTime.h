@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/state/Evidence.h"
 #include "health/state/Observation.h"
 
 #include <QHash>
@@ -42,9 +43,8 @@ class ExtraTime
 public:
     /// Adds a round in which `count` attempts took `extra` seconds more than usual.
     void add(const Activity &activity, double count, double extra, const NodeTimers &timers);
-    /// `timeIn` (`query`, `database`, `hook`, `cache` or `elsewhere`), with `part`, `timer`, `timerOf` and `timerMs`.
-    /// Empty while the timers leave it open.
-    const QJsonObject &evidence() const { return m_evidence; }
+    /// Its `timeIn` is `query`, `database`, `hook`, `cache` or `elsewhere`. Null while the timers leave it open.
+    const EvidencePtr &evidence() const { return m_evidence; }
 
 private:
     void conclude();
@@ -57,7 +57,7 @@ private:
     QMap<QString, Share> m_shares; ///< by timer, and by kind for all of its timers together
     double m_extra = 0;
     double m_timed = 0; ///< the part of it that any timer may account for
-    QJsonObject m_evidence;
+    EvidencePtr m_evidence;
 };
 
 } // namespace rollcall

@@ -17,10 +17,10 @@ void FailureSpan::add(const Finding &finding, const ActivityReadings *readings, 
         return;
     for (const WayReading &each : readings->ways) {
         if (!each.failing.isLikely || each.streak.count() == 0 ||
-            (finding.code == Code::ActivityFailing && finding.evidence[u"activity"] != each.way->activity->id))
+            (finding.code == Code::ActivityFailing && finding.evidence->subject.activity != each.way->activity->id))
             continue;
         failedAt = std::max(failedAt, before(each.streak.last));
-        if (!finding.evidence[u"most"].toBool() || !each.workedAt || each.streak.count() < 5)
+        if (finding.evidence->users.doMostFail != true || !each.workedAt || each.streak.count() < 5)
             continue;
         earliest = std::min(earliest, before(each.streak.first));
         workedAt = workedAt == 0 ? before(*each.workedAt) : std::min(workedAt, before(*each.workedAt));

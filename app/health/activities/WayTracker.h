@@ -33,7 +33,7 @@ struct WayReading
     bool hasEverWorked = false;
     bool isInDoubt = false;
     Trouble failing, slow;
-    QJsonObject extraTime;
+    EvidencePtr extraTime;
     Streak streak;
     bool hasFallenSilent = false; ///< against its habit
     // Of the access log.

@@ -18,6 +18,7 @@
 #include "health/parts/PartWording.h"
 #include "health/state/Balancer.h"
 #include "health/state/Databases.h"
+#include "health/state/EvidenceJson.h"
 #include "health/state/RestartRisk.h"
 #include "health/tracking/ApiTraffic.h"
 
@@ -170,7 +171,8 @@ const char *withoutShell(Does does, bool isServerKnown)
 
 } // namespace
 
-AdviceContext::AdviceContext(const Phrases &phrases, const Finding &finding) : m_phrases(phrases), m_finding(finding)
+AdviceContext::AdviceContext(const Phrases &phrases, const Finding &finding)
+    : m_phrases(phrases), m_finding(finding), m_evidence(evidenceJson(*finding.evidence))
 {
     const ClusterFile &file = *phrases.file();
     const TargetId first = finding.targets.empty() ? TargetId{0} : finding.targets.front();
@@ -194,19 +196,17 @@ AdviceContext::AdviceContext(const Phrases &phrases, const Finding &finding) : m
         }
     }
     // A split names all nodes, but it is the smallest side that has to join anew.
-    const QJsonArray islands = finding.evidence.value("islands"_L1).toArray();
-    std::vector<QJsonArray> sides;
-    for (const auto island : islands)
-        sides.push_back(island.toArray());
-    if (const QJsonValue link = finding.evidence.value("missing"_L1)[0]; sides.size() == 1 && link.isObject())
-        sides = {QJsonArray{link["to"_L1]}, QJsonArray{link["from"_L1]}};
+    const Evidence::Links &links = finding.evidence->links;
+    QList<QStringList> sides = *links.islands;
+    if (sides.size() == 1 && !links.missing->isEmpty())
+        sides = {QStringList{links.missing->front().to}, QStringList{links.missing->front().from}};
     if (sides.size() < 2)
         return;
-    std::ranges::stable_sort(sides, {}, &QJsonArray::size);
+    std::ranges::stable_sort(sides, {}, &QStringList::size);
     for (std::size_t i = 0; i < file.nodes.size(); ++i) {
-        if (sides.front().first() == file.nodes[i].name)
+        if (sides.front().value(0) == file.nodes[i].name)
             m_node = file.settings(TargetId{static_cast<int>(i)});
-        if (sides.back().first() == file.nodes[i].name)
+        if (sides.back().value(0) == file.nodes[i].name)
             m_peer = file.settings(TargetId{static_cast<int>(i)});
     }
 }
@@ -299,8 +299,8 @@ QString AdviceContext::value(QStringView name) const
         return file.proxy.values.value(u"socket"_s, Operations::ofProxy(file.proxy.kind).values.value(u"socket"_s));
     if (name == u"dbName")
         return file.databaseName();
-    if (name == u"dbPort" && file.database.servers.empty() && !partAddressIn(evidence()).isEmpty())
-        return QString::number(partAddressIn(evidence()).section(u':', -1).toUInt());
+    if (name == u"dbPort" && file.database.servers.empty() && !partAddressIn(*m_finding.evidence).isEmpty())
+        return QString::number(partAddressIn(*m_finding.evidence).section(u':', -1).toUInt());
     if (name == u"dbPort")
         return QString::number(m_node.isDatabase               ? evidence().value("serverPort"_L1).toInt(portOf(m_node))
                                : file.database.servers.empty() ? DatabaseServer().port
@@ -319,7 +319,7 @@ QString AdviceContext::value(QStringView name) const
         const QString address = member.value("address"_L1).toString();
         return address.isEmpty() ? member.value("hostname"_L1).toString(u""_s) : address;
     }
-    if (name == u"localAddress") // missing in findings stored by older versions
+    if (name == u"localAddress") // not every connection tells it
         return word(name).isEmpty() ? u"ADDRESS"_s : word(name);
     if (name == u"secret" || name == u"slot") // named in the evidence; {name} is the server's name
         return word(u"name");

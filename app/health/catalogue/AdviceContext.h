@@ -18,9 +18,9 @@ public:
     AdviceContext(const Phrases &phrases, const Finding &finding);
 
     const Finding &finding() const { return m_finding; }
-    const QJsonObject &evidence() const { return m_finding.evidence; }
-    QString word(QStringView key) const { return m_finding.evidence.value(key).toString(); }
-    bool has(QStringView key) const { return m_finding.evidence.contains(key); }
+    const QJsonObject &evidence() const { return m_evidence; }
+    QString word(QStringView key) const { return m_evidence.value(key).toString(); }
+    bool has(QStringView key) const { return m_evidence.contains(key); }
     const std::vector<TargetId> &nodes() const { return m_finding.targets; }
     /// The steps listed for the finding's product or its family, or else `others`.
     Steps byProduct(std::initializer_list<std::pair<const char *, Steps>> listed, Steps others) const;
@@ -46,6 +46,7 @@ private:
 
     const Phrases &m_phrases;
     const Finding &m_finding;
+    QJsonObject m_evidence;
     TargetSettings m_node; ///< the first node that the finding names, otherwise the first of the file
     TargetSettings m_peer; ///< a peer that the finding does not name; empty name: none
 };

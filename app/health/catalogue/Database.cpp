@@ -20,7 +20,7 @@ public:
         if (s.has(u"tookOver"))
             return s.say({QT_TR_NOOP("the database server {nodes} is down: {reason}; {primary} is the primary now")},
                          {reason});
-        if (!s.has(u"onlyFromHere") && !isSeenDown(s.evidence()))
+        if (!s.has(u"onlyFromHere") && !isSeenDown(*s.finding().evidence))
             return s.say({QT_TR_N_NOOP("the database server {nodes} cannot be reached: {reason}"),
                           "the database servers {nodes} cannot be reached: {reason}"},
                          {reason});

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/catalogue/FindingText.h"
 
+#include "health/state/EvidenceJson.h"
+
 #include <QJsonArray>
 
 namespace rollcall {
@@ -20,10 +22,19 @@ bool isName(QStringView key)
 
 } // namespace
 
+FindingText::FindingText(const Phrases &phrases, const Finding &finding, const std::vector<TargetId> &nodes,
+                         qsizetype longest)
+    : m_phrases(phrases),
+      m_finding(finding),
+      m_evidence(evidenceJson(*finding.evidence)),
+      m_nodes(nodes),
+      m_longest(longest)
+{}
+
 bool FindingText::has(QStringView key) const
 {
-    const auto found = m_finding.evidence.find(key);
-    if (found == m_finding.evidence.end())
+    const auto found = m_evidence.find(key);
+    if (found == m_evidence.end())
         return false;
     const QJsonValue value = *found;
     switch (value.type()) {
@@ -46,13 +57,13 @@ bool FindingText::has(QStringView key) const
 
 QString FindingText::word(QStringView key, qsizetype longest) const
 {
-    return Wording::plain(m_finding.evidence.value(key).toString(), longest);
+    return Wording::plain(m_evidence.value(key).toString(), longest);
 }
 
 /// Formats a value of the evidence. The key's ending gives the unit: `…Ms`, `…Seconds`.
 QString FindingText::value(QStringView key) const
 {
-    const QJsonValue value = m_finding.evidence.value(key);
+    const QJsonValue value = m_evidence.value(key);
     if (value.isArray())
         return m_phrases.list(namesIn(value), MostNames);
     if (!value.isDouble())
@@ -79,7 +90,7 @@ QString FindingText::say(const Text &text, int n, Arguments arguments) const
         }
         if (name == u"nodes")
             return m_phrases.names(m_nodes, m_longest);
-        return m_finding.evidence.contains(name) ? value(name) : QString();
+        return m_evidence.contains(name) ? value(name) : QString();
     });
 }
 

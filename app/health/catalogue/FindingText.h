@@ -16,17 +16,16 @@ public:
     /// `nodes` may combine those of several similar findings; at most `longest` of them are named. The arguments
     /// must outlive this object.
     FindingText(const Phrases &phrases, const Finding &finding, const std::vector<TargetId> &nodes,
-                qsizetype longest = 5)
-        : m_phrases(phrases), m_finding(finding), m_nodes(nodes), m_longest(longest)
-    {}
+                qsizetype longest = 5);
 
     /// From now on, texts end at their `{cut}`.
     void shorten() { m_isShort = true; }
     bool isShort() const { return m_isShort; }
 
     const Phrases &phrases() const { return m_phrases; }
+    const Finding &finding() const { return m_finding; }
     Code code() const { return m_finding.code; }
-    const QJsonObject &evidence() const { return m_finding.evidence; }
+    const QJsonObject &evidence() const { return m_evidence; }
     const std::vector<TargetId> &nodes() const { return m_nodes; }
     int count() const { return static_cast<int>(m_nodes.size()); }
 
@@ -34,8 +33,8 @@ public:
     bool has(QStringView key) const;
     /// A text from the evidence, safe to display.
     QString word(QStringView key, qsizetype longest = 120) const;
-    double number(QStringView key) const { return m_finding.evidence.value(key).toDouble(); }
-    QStringList names(QStringView key) const { return namesIn(m_finding.evidence.value(key)); }
+    double number(QStringView key) const { return m_evidence.value(key).toDouble(); }
+    QStringList names(QStringView key) const { return namesIn(m_evidence.value(key)); }
 
     /// The text with its arguments filled in: first those given here, then `{nodes}`, then the evidence by key. The
     /// plural depends on the number of nodes, or on `n`.
@@ -47,6 +46,7 @@ private:
 
     const Phrases &m_phrases;
     const Finding &m_finding;
+    QJsonObject m_evidence;
     const std::vector<TargetId> &m_nodes;
     qsizetype m_longest;
     bool m_isShort = false;

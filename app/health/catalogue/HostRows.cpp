@@ -77,10 +77,11 @@ QJsonObject hostValues(const TargetSettings &node, const QJsonObject &seen, cons
             values.insert(QString(command + u'.' + key), seen[command][key]);
     }
     const ProductProfile::Host &host = profileOf(node.product).host;
-    const QJsonObject &evidence = cause.evidence;
-    const QJsonObject log = familyOf(cause.code) == Family::Logs ? evidence : evidence[u"log"].toObject();
-    const bool isSilent =
-        cause.code == Code::NodeUnreachable && !evidence.contains(u"answersOn") && !evidence.contains(u"detail");
+    const Evidence &evidence = *cause.evidence;
+    const bool isOfLog = familyOf(cause.code) == Family::Logs;
+    const bool isLogged = isOfLog || (evidence.log && evidence.log->code != Code::LogRepeatedError &&
+                                      evidence.log->code != Code::LogKnownError);
+    const bool isSilent = cause.code == Code::NodeUnreachable && !evidence.answer.answersOn && !evidence.said.detail;
     return overlaid(values, {{u"node"_s, node.name},
                              {u"nodes"_s, node.name},
                              {u"service"_s, node.install.service},
@@ -90,10 +91,9 @@ QJsonObject hostValues(const TargetSettings &node, const QJsonObject &seen, cons
                                                  (node.install.user.isEmpty() ? host.user : node.install.user)},
                              {u"signal"_s, fatalSignal(values)},
                              {u"refusal"_s, seen[u"journal"][u"refusal"].toString(values.value(u"result").toString())},
-                             {u"failure"_s, isSilent ? evidence[u"kind"].toString() : QString()},
-                             {u"logged"_s, !log.isEmpty() && log[u"code"] != codeName(Code::LogRepeatedError) &&
-                                               log[u"code"] != codeName(Code::LogKnownError)},
-                             {u"holderPid"_s, log[u"holderPid"].toString()},
+                             {u"failure"_s, isSilent ? *evidence.answer.kind : QString()},
+                             {u"logged"_s, isLogged},
+                             {u"holderPid"_s, *(isOfLog ? evidence : *evidence.log->evidence).logged.holderPid},
                              {u"listensOn"_s, otherPortOf(node, seen[u"sockets"][u"ports"].toArray())},
                              {u"peers"_s, hasLivePeer}});
 }

@@ -90,18 +90,20 @@ QByteArrayList causePhrases(const QJsonValue &list)
     return all;
 }
 
-void KnownCause::addValues(const QString &words, const QString &address, QJsonObject &evidence) const
+QJsonObject KnownCause::valuesIn(const QString &words, const QString &address) const
 {
+    QJsonObject values;
     const QString text = address + u'\n' + words;
     for (const Step &step : steps) {
         for (const QString &name : step.values) {
             for (const auto expression : causeData(u"values")[name].toArray()) {
                 const QString value = QRegularExpression(expression.toString()).match(text).captured(1);
-                if (!value.isEmpty() && !evidence.contains(name))
-                    evidence.insert(name, value);
+                if (!value.isEmpty() && !values.contains(name))
+                    values.insert(name, value);
             }
         }
     }
+    return values;
 }
 
 const std::vector<KnownCause> &knownCauses()

@@ -47,8 +47,8 @@ struct KnownCause
     QString source;
     QString example;
 
-    /// Adds the values that its steps name and the words of an entry hold. `address`: the one among these words.
-    void addValues(const QString &words, const QString &address, QJsonObject &evidence) const;
+    /// The values that its steps name and the words of an entry hold. `address`: the one among these words.
+    QJsonObject valuesIn(const QString &words, const QString &address) const;
 };
 
 /// The first that fits an entry counts, so causes stand before their effects.

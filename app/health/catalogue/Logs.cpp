@@ -181,7 +181,7 @@ public:
 
     static Steps partSteps(const AdviceContext &s)
     {
-        if (s.has(u"noSuccess") && s.finding().evidence[u"status"].toInt() < 500)
+        if (s.has(u"noSuccess") && *s.finding().evidence->answer.status < 500)
             return refusedRequests;
         return stepsForPart(s, s.finding().code == Code::LogRepeatedError ? openSteps(s) : Steps());
     }

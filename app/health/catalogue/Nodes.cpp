@@ -33,7 +33,7 @@ public:
             return s.say({QT_TR_NOOP("{nodes} listens on port {listensOn} instead of {usualPort}")});
         const QString clause =
             withAttempts(s,
-                         s.say(isSeenDown(s.evidence())
+                         s.say(isSeenDown(*s.finding().evidence)
                                    ? Text{QT_TR_N_NOOP("{nodes} is down"), "{nodes} are down"}
                                    : Text{QT_TR_N_NOOP("{nodes} cannot be reached"), "{nodes} cannot be reached"}),
                          whyDown(s));

@@ -49,14 +49,12 @@ public:
         if (s.has(u"versions"))
             return s.say({QT_TR_NOOP("plugin {plugin} has different versions: {versions}")},
                          {name, {"versions", Groups(s, u"versions").listed()}});
-        QJsonObject inWords = s.evidence();
-        QJsonObject states;
-        const QJsonObject numbers = inWords.value(QLatin1StringView("states")).toObject();
-        for (auto entry = numbers.begin(); entry != numbers.end(); ++entry)
-            states.insert(pluginState(s, entry.key()), entry.value());
-        inWords.insert(QLatin1StringView("states"), states);
-        if (const QJsonValue majority = inWords.value(QLatin1StringView("majority")); majority.isString())
-            inWords.insert(QLatin1StringView("majority"), pluginState(s, majority.toString()));
+        const Evidence::Compared &compared = s.finding().evidence->compared;
+        Evidence::Compared::Groups states;
+        for (const auto &[number, nodes] : compared.states->asKeyValueRange())
+            states.insert(pluginState(s, number), nodes);
+        const auto majority = compared.majority->transform([&s](const QString &each) { return pluginState(s, each); });
+        const Evidence inWords{.compared = {.states = states, .majority = majority}};
         const Finding finding{s.code(), Severity::Warning, {}, inWords, {}};
         const FindingText same(s.phrases(), finding, s.nodes());
         return s.say({QT_TR_NOOP("plugin {plugin} is in different states: {states}")},

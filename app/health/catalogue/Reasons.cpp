@@ -45,11 +45,11 @@ QString withAttempts(const FindingText &subject, const QString &clause, const QS
     return subject.say({text}, {{"clause", clause}, {"why", reason}});
 }
 
-bool isSeenDown(const QJsonObject &evidence)
+bool isSeenDown(const Evidence &evidence)
 {
-    if (evidence.contains(u"hostCause") || evidence.contains(u"mayServe"))
-        return !evidence.contains(u"mayServe");
-    return !evidence.contains(u"answersOn") && evidence[u"kind"].toString(u"refused"_s) == u"refused";
+    if (evidence.host.cause || evidence.host.mayServe)
+        return !evidence.host.mayServe;
+    return !evidence.answer.answersOn && evidence.answer.kind.valueOr(u"refused"_s) == u"refused";
 }
 
 QStringList unknownWithout(const FindingText &subject)

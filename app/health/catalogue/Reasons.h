@@ -13,7 +13,7 @@ QString failureReason(const FindingText &subject);
 QString withAttempts(const FindingText &subject, const QString &clause, const QString &reason);
 
 /// Whether the evidence of an address that does not answer shows that its server is down. Silence may be the network's.
-bool isSeenDown(const QJsonObject &evidence);
+bool isSeenDown(const Evidence &evidence);
 
 /// What stays unknown because these probes failed; empty if nothing that matters to people.
 QStringList unknownWithout(const FindingText &subject);

@@ -13,8 +13,11 @@ namespace rollcall {
 static QString whatIsWorse(const FindingText &finding)
 {
     const QString worse = finding.word(u"worse");
-    const Finding symptom{
-        worse == u"time" ? Code::ActivitySlow : Code::ActivityFailing, Severity::Warning, {}, finding.evidence(), {}};
+    const Finding symptom{worse == u"time" ? Code::ActivitySlow : Code::ActivityFailing,
+                          Severity::Warning,
+                          {},
+                          finding.finding().evidence,
+                          {}};
     const QString loss =
         worse == u"plugins"         ? finding.say({QT_TRANSLATE_NOOP("Wording", "plugin {plugin} does not run")})
         : worse == u"goroutines"    ? finding.say({QT_TRANSLATE_NOOP("Wording", "goroutines keep rising")})
@@ -26,9 +29,9 @@ static QString whatIsWorse(const FindingText &finding)
                        {{"loss", loss}, {"nodes", finding.phrases().list(finding.names(u"on"), 3)}});
 }
 
-std::vector<TargetId> Regression::nodesOf(const QJsonObject &evidence, const ClusterFile &file)
+std::vector<TargetId> Regression::nodesOf(const Evidence &evidence, const ClusterFile &file)
 {
-    const QJsonArray names = evidence[u"on"].toArray();
+    const QStringList &names = *evidence.work.on;
     std::vector<TargetId> nodes;
     for (TargetId id{0}; file.isNode(id); ++id.value) {
         if (names.contains(file.targetName(id)))
@@ -39,24 +42,25 @@ std::vector<TargetId> Regression::nodesOf(const QJsonObject &evidence, const Clu
 
 bool Regression::explains(const Finding &held, const Finding &other)
 {
-    if (held.evidence.contains(u"atProxy") && isOfActivity(other.code))
-        return other.evidence[u"activity"] == held.evidence[u"activity"] || held.evidence.contains(u"ofAnyKind");
+    if (held.evidence->work.isAtProxy && isOfActivity(other.code))
+        return other.evidence->subject.activity == held.evidence->subject.activity || held.evidence->work.isOfAnyKind;
     if (other.targets.empty() || !std::ranges::includes(held.targets, other.targets))
         return false;
-    const QString worse = held.evidence[u"worse"].toString();
-    if (worse == u"plugins")
-        return other.evidence[u"plugin"] == held.evidence[u"plugin"];
-    if (worse == u"goroutines")
+    using enum Evidence::Work::Worse;
+    const auto &worse = held.evidence->work.worse;
+    if (worse == Plugins)
+        return other.evidence->subject.plugin == held.evidence->subject.plugin;
+    if (worse == Goroutines)
         return hasTrait(other.code, Trait::OfGoroutines) || other.code == Code::GoroutinesWaiting;
     return isOfActivity(other.code) ||
-           (worse == u"failures" && (other.code == Code::ErrorsHigh || other.code == Code::ErrorsAbovePeers));
+           (worse == Failures && (other.code == Code::ErrorsHigh || other.code == Code::ErrorsAbovePeers));
 }
 
 std::vector<Finding> Regression::drainedIn(const std::vector<Finding> &all)
 {
     std::vector<Finding> drained;
     std::ranges::copy_if(all, std::back_inserter(drained), [](const Finding &each) {
-        return each.code == Code::UpgradeHeld && each.evidence.contains(u"drained");
+        return each.code == Code::UpgradeHeld && each.evidence->work.isDrained;
     });
     return drained;
 }
@@ -69,7 +73,7 @@ bool Regression::isOutOfReach(const Finding &other, const std::vector<Finding> &
            });
 }
 
-QString Regression::reason(const Phrases &phrases, const QJsonObject &evidence)
+QString Regression::reason(const Phrases &phrases, const Evidence &evidence)
 {
     const Finding held{Code::UpgradeHeld, Severity::Warning, {}, evidence, {}};
     const FindingText text(phrases, held, held.targets);

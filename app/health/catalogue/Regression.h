@@ -9,7 +9,7 @@ namespace rollcall {
 /// What holds a guided change, as the evidence of `upgrade.held`. resources/help/findings.md has its keys.
 struct Regression
 {
-    static std::vector<TargetId> nodesOf(const QJsonObject &evidence, const ClusterFile &file);
+    static std::vector<TargetId> nodesOf(const Evidence &evidence, const ClusterFile &file);
     /// Whether the other finding shows the same trouble.
     static bool explains(const Finding &held, const Finding &other);
     /// Whether the other finding only shows the trouble of a held node that is drained, so that no user meets it.
@@ -17,7 +17,7 @@ struct Regression
     /// The holds whose node was taken out of the proxy.
     static std::vector<Finding> drainedIn(const std::vector<Finding> &all);
     /// A sentence with what is worse and by how much.
-    static QString reason(const Phrases &phrases, const QJsonObject &evidence);
+    static QString reason(const Phrases &phrases, const Evidence &evidence);
 
     // For the catalogue.
     static QString sentence(const FindingText &finding);

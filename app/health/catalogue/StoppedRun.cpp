@@ -48,7 +48,7 @@ Steps StoppedRun::advice(const AdviceContext &situation)
 {
     static constexpr StepText resume[] = {
         {QT_TRANSLATE_NOOP("Wording", "Open the guide again. It offers to go on or roll back.")}};
-    if (situation.finding().evidence[u"why"].toString() == u"ended")
+    if (situation.word(u"why") == u"ended")
         return resume;
     static constexpr StepText steps[] = {
         {QT_TRANSLATE_NOOP("Wording", "Go to the window or terminal in which the guide runs. It shows what has changed "

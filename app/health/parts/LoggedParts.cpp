@@ -32,15 +32,15 @@ QList<const PartKind *> partsAccountedForBy(const Finding &seen)
     return parts;
 }
 
-QString logTopicOf(Code code, const QJsonObject &evidence)
+QString logTopicOf(Code code, const Evidence &evidence)
 {
     if ((code >= Code::LogUdpBlocked && code <= Code::LogMessageTooLarge) || code == Code::LogConfigChanged ||
-        (code != Code::LogDiskFull && evidence[u"program"] == "nginx"_L1))
+        (code != Code::LogDiskFull && evidence.logged.program == "nginx"_L1))
         return LinksTopic;
     if (const PartKind *part = PartSubject::of(code, evidence).type)
         return part->kind;
-    const QString &activity = logFeature(evidence[u"feature"].toString()).activity;
-    return activity.isEmpty() || evidence.contains(u"status") ? QString(RequestsTopic) : activity;
+    const QString &activity = logFeature(*evidence.logged.feature).activity;
+    return activity.isEmpty() || evidence.answer.status ? QString(RequestsTopic) : activity;
 }
 
 QStringList topicsAccountedForBy(const Finding &seen)
@@ -59,12 +59,12 @@ QStringList topicsAccountedForBy(const Finding &seen)
     return topics;
 }
 
-bool isOlderMatter(Code code, const QJsonObject &evidence, qint64 than)
+bool isOlderMatter(Code code, const Evidence &evidence, qint64 than)
 {
     constexpr qint64 LongBefore = 240'000;
-    if (code != Code::LogRepeatedError || evidence.contains(u"status") || evidence.contains(u"activity"))
+    if (code != Code::LogRepeatedError || evidence.answer.status || evidence.subject.activity)
         return false;
-    const QDateTime first = QDateTime::fromString(evidence[u"first"].toString(), Qt::ISODateWithMs);
+    const QDateTime &first = *evidence.logged.first;
     return first.isValid() && than - first.toMSecsSinceEpoch() > LongBefore &&
            logTopicOf(code, evidence) == RequestsTopic;
 }

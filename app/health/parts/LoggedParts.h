@@ -11,7 +11,7 @@ QList<const PartKind *> partsAccountedForBy(const Finding &seen);
 
 /// What a logged error is about: the kind of a part, the id of an activity that fails out of its users' sight, or one
 /// of these.
-QString logTopicOf(Code code, const QJsonObject &evidence);
+QString logTopicOf(Code code, const Evidence &evidence);
 constexpr QLatin1StringView RequestsTopic{"requests"}; ///< failed requests, and what else may fail them
 constexpr QLatin1StringView LinksTopic{
     "links"}; ///< what nodes log about each other, and the proxy about its connections
@@ -19,6 +19,6 @@ constexpr QLatin1StringView LinksTopic{
 QStringList topicsAccountedForBy(const Finding &seen);
 
 /// Whether the errors of a watched log name no part, fail no request, and began long before this time.
-bool isOlderMatter(Code code, const QJsonObject &evidence, qint64 than);
+bool isOlderMatter(Code code, const Evidence &evidence, qint64 than);
 
 } // namespace rollcall

@@ -156,7 +156,7 @@ private:
         std::ranges::copy_if(finding.targets, std::back_inserter(part.failing),
                              [this](TargetId id) { return m_state.file->isNode(id); });
         if (part.address.isEmpty())
-            part.address = partAddressIn(finding.evidence);
+            part.address = partAddressIn(*finding.evidence);
     }
 
     void judge(PartState &part) const

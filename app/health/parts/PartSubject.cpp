@@ -35,15 +35,12 @@ const PartKind *partOfCode(Code code)
 }
 
 /// What the servers said of the part. An attached error that is merely new may be about anything.
-QString saidIn(const QJsonObject &evidence)
+QString saidIn(const Evidence &evidence)
 {
-    QString words;
-    for (const QStringView key : {u"message", u"error", u"logged"})
-        words += evidence[key].toString() + u'\n';
-    const QJsonObject log = evidence[u"log"].toObject();
-    if (const std::optional<Code> code = log.isEmpty() ? std::nullopt : codeFromName(log[u"code"].toString());
-        code && (partOfCode(*code) || partWith(&PartKind::causes, log[u"known"].toString())))
-        words += log[u"logged"].toString();
+    QString words = *evidence.said.message + u'\n' + *evidence.said.error + u'\n' + *evidence.said.logged + u'\n';
+    if (const auto &log = evidence.log;
+        log && (partOfCode(log->code) || partWith(&PartKind::causes, *log->evidence->logged.known)))
+        words += *log->evidence->said.logged;
     return words;
 }
 
@@ -53,9 +50,8 @@ bool saysAny(const QString &words, const QStringList &phrases)
                                [&words](const QString &each) { return words.contains(each, Qt::CaseInsensitive); });
 }
 
-PartSubject plainSubjectOf(Code code, const QJsonObject &evidence)
+PartSubject plainSubjectOf(Code code, const Evidence &evidence)
 {
-    const auto word = [&evidence](QStringView key) { return evidence[key].toString(); };
     const Family family = familyOf(code);
     if (const PartKind *part = partOfCode(code))
         return {part, family == Family::Logs                                  ? Sign::Log
@@ -63,53 +59,50 @@ PartSubject plainSubjectOf(Code code, const QJsonObject &evidence)
                                                                               : Sign::Report};
     switch (code) {
     case Code::ComponentFailed:
-        if (const PartKind *part = word(u"component").startsWith(u"port ")
-                                       ? partWith(&PartKind::components, word(u"message").section(u": "_s, -1))
+        if (const PartKind *part = evidence.subject.component->startsWith(u"port ")
+                                       ? partWith(&PartKind::components, evidence.said.message->section(u": "_s, -1))
                                        : nullptr)
             return {part, Sign::Report}; // ports can be shifted, so their use names them
-        return {evidence.contains(u"part") ? partNamed(word(u"part"))
-                                           : partWith(&PartKind::components, word(u"component")),
-                evidence.contains(u"symptom") ? Sign::Symptom : Sign::Report};
+        return {evidence.part.kind ? partNamed(*evidence.part.kind)
+                                   : partWith(&PartKind::components, *evidence.subject.component),
+                evidence.answer.isSymptom ? Sign::Symptom : Sign::Report};
     case Code::ActivityFailing:
     case Code::ActivitySlow:
-        return {partNamed(word(u"part")), Sign::Test, word(u"timerOf")};
+        return {partNamed(*evidence.part.kind), Sign::Test, *evidence.users.timerOf};
     case Code::ProbeFailed:
-        return {partNamed(word(u"part")), Sign::Test};
+        return {partNamed(*evidence.part.kind), Sign::Test};
     case Code::JobFailed:
-        return {partWith(&PartKind::jobs, word(u"name")),
+        return {partWith(&PartKind::jobs, *evidence.subject.name),
                 !partReasonIn(evidence).contains(u"text") ? Sign::Symptom : Sign::Test};
     case Code::LogRepeatedError:
     case Code::LogKnownError:
-        return {partWith(&PartKind::causes, word(u"known")), Sign::Log};
+        return {partWith(&PartKind::causes, *evidence.logged.known), Sign::Log};
     default:
-        return {family == Family::Load ? partWith(&PartKind::places, word(u"place")) : nullptr};
+        return {family == Family::Load ? partWith(&PartKind::places, *evidence.part.place) : nullptr};
     }
 }
 
 } // namespace
 
-PartSubject PartSubject::of(Code code, const QJsonObject &evidence)
+PartSubject PartSubject::of(Code code, const Evidence &evidence)
 {
     PartSubject subject = plainSubjectOf(code, evidence);
-    if (!subject.type && (isOfActivity(code) || code == Code::ErrorsHigh || code == Code::ErrorsAbovePeers ||
-                          (code == Code::ProbeFailed && evidence.contains(u"symptom")))) {
-        const QJsonObject log = evidence[u"log"].toObject();
-        if (const std::optional<Code> logged = log.isEmpty() ? std::nullopt : codeFromName(log[u"code"].toString()))
-            subject = {plainSubjectOf(*logged, log).type, Sign::Log, log[u"instance"].toString(), true};
-    }
+    const bool isOfRequests = isOfActivity(code) || code == Code::ErrorsHigh || code == Code::ErrorsAbovePeers ||
+                              (code == Code::ProbeFailed && evidence.answer.isSymptom);
+    if (const auto &log = evidence.log; !subject.type && isOfRequests && log)
+        subject = {plainSubjectOf(log->code, *log->evidence).type, Sign::Log, *log->evidence->subject.instance, true};
     if (!subject.type && code == Code::ErrorsHigh)
-        subject = {partNamed(evidence[u"part"].toString()), Sign::Log, {}, true};
+        subject = {partNamed(*evidence.part.kind), Sign::Log, {}, true};
     if (!subject.type || (subject.isFromLog && subject.type->isBackground))
         return {};
-    const QJsonValue driver = evidence[u"driver"];
+    const Stated<QString> &driver = evidence.part.driver;
     for (const PartKind &other : partKinds()) {
-        if (driver.isString() ? driver == other.id && other.kind == subject.type->kind
-                              : other.replaces == subject.type->id && saysAny(saidIn(evidence), other.marks))
+        if (driver ? driver == other.id && other.kind == subject.type->kind
+                   : other.replaces == subject.type->id && saysAny(saidIn(evidence), other.marks))
             subject.type = &other;
     }
-    subject.instance =
-        evidence[subject.type->isEach && evidence.contains(u"plugin") ? u"plugin" : u"instance"].toString(
-            subject.instance);
+    const Evidence::Subject &named = evidence.subject;
+    subject.instance = (subject.type->isEach && named.plugin ? named.plugin : named.instance).valueOr(subject.instance);
     return subject;
 }
 
@@ -127,14 +120,13 @@ QString partOfProbe(const ClusterFile &file, const QString &name)
     return found == file.probes.end() ? QString() : found->part;
 }
 
-QJsonObject partReasonIn(const QJsonObject &evidence)
+QJsonObject partReasonIn(const Evidence &evidence)
 {
     const QString words = saidIn(evidence);
-    const QJsonValue log = evidence[u"log"];
+    const Evidence::Said &inLog = evidence.log->evidence->said;
     // The rules ask for the same few texts again and again, and each is searched for hundreds of phrases.
     thread_local QHash<QStringList, QJsonObject> known;
-    const QStringList key{words, evidence[u"reason"].toString(evidence.contains(u"reason") ? u""_s : u"?"_s),
-                          log[u"reason"].toString(), log[u"logged"].toString()};
+    const QStringList key{words, evidence.said.reason.valueOr(u"?"_s), *inLog.reason, *inLog.logged};
     if (const auto found = known.constFind(key); found != known.cend())
         return *found;
     if (known.size() > 200)
@@ -142,37 +134,36 @@ QJsonObject partReasonIn(const QJsonObject &evidence)
     for (const QJsonValue row : causeData(u"reasons").toArray()) {
         if (!row[u"text"].isString() && !row[u"advice"].isString())
             continue;
-        const bool isSaid = (log[u"reason"] == row[u"id"] && words.endsWith(log[u"logged"].toString())) ||
+        const bool isSaid = (inLog.reason == row[u"id"].toString() && words.endsWith(*inLog.logged)) ||
                             (row[u"of"].isUndefined() && saysAny(words, row[u"any"].toVariant().toStringList()));
-        if (evidence.contains(u"reason") ? evidence[u"reason"] == row[u"id"] : isSaid)
+        if (evidence.said.reason ? evidence.said.reason == row[u"id"].toString() : isSaid)
             return known[key] = row.toObject();
     }
     return known[key];
 }
 
-QString partWordsIn(const QJsonObject &evidence)
+QString partWordsIn(const Evidence &evidence)
 {
     return saidIn(evidence);
 }
 
-QString partAddressIn(const QJsonObject &evidence)
+QString partAddressIn(const Evidence &evidence)
 {
     static const QRegularExpression address(
         uR"((?:dial tcp |->| \(|Redis on |rediss?://)((?:\w[\w.-]{0,80}|\[[\w:.]{2,45}\]):\d{2,5})(?![^\s:)/]))"_s);
-    return evidence.contains(u"partAddress") ? evidence[u"partAddress"].toString()
-                                             : address.match(saidIn(evidence)).captured(1);
+    return evidence.part.address ? *evidence.part.address : address.match(saidIn(evidence)).captured(1);
 }
 
 bool isFailedRequest(const Finding &finding)
 {
-    return familyOf(finding.code) == Family::Components && finding.evidence.contains(u"symptom");
+    return familyOf(finding.code) == Family::Components && finding.evidence->answer.isSymptom;
 }
 
 bool isPartToBlame(const ClusterFile &file, const Finding &finding)
 {
     const PartSubject subject = PartSubject::of(finding);
     return subject.failing() && subject.sign != Sign::Own &&
-           (finding.targets.empty() || finding.evidence[u"shared"].toBool() ||
+           (finding.targets.empty() || finding.evidence->isShared == true ||
             (finding.targets.size() > 1 && finding.targets.size() >= servingNodeCount(file)));
 }
 
@@ -199,7 +190,7 @@ std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, 
         if (cause.code == Code::DatabaseUnreachable && to.type && to.type != from.type &&
             to.type->kind == from.type->kind)
             return cause.severity < Severity::Critical;
-        const bool isAwaited = cause.code == Code::DatabaseConnections && effect.evidence.contains(u"place");
+        const bool isAwaited = cause.code == Code::DatabaseConnections && effect.evidence->part.place;
         if (entry.scope != Scope::Database ||
             (cause.severity < Severity::Critical && cause.code != Code::DatabaseBlocked && !isAwaited))
             return false;
@@ -209,26 +200,27 @@ std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, 
     // Until a node has dropped a replica, its errors differ from the primary's only by the address.
     if (to.sign == Sign::Log && to.type && to.type != from.type && to.type->kind == from.type->kind &&
         from.type->isOptional && from.sign == Sign::Log)
-        return !partAddressIn(cause.evidence).isEmpty() &&
-               partAddressIn(cause.evidence) == partAddressIn(effect.evidence);
+        return !partAddressIn(*cause.evidence).isEmpty() &&
+               partAddressIn(*cause.evidence) == partAddressIn(*effect.evidence);
     if (isFailedRequest(effect))
-        return from.sign <= Sign::Report && (from.type->probes.contains(u"*") ||
-                                             from.type->probes.contains(effect.evidence[u"probe"].toString(u"file"_s)));
+        return from.sign <= Sign::Report &&
+               (from.type->probes.contains(u"*") ||
+                from.type->probes.contains(effect.evidence->subject.probe.valueOr(u"file"_s)));
     if (!to.isFromLog && from.isSamePart(to))
         return from.sign < to.sign || (from.sign == to.sign && entry.rank < entryOf(effect.code).rank);
     if (to.type && !to.isFromLog) { // a reason of its own shows that it fails by itself
-        const QJsonValue reason = partReasonIn(effect.evidence).value(u"id");
+        const QJsonValue reason = partReasonIn(*effect.evidence).value(u"id");
         return from.sign <= Sign::Report && to.type->needs.contains(from.type->id) &&
                (reason.isUndefined() || reason == "silent"_L1);
     }
     if (effect.code == Code::ComponentFailed) // a node cannot always tell which of two parts hangs
-        return from.sign == Sign::Own && effect.evidence[u"component"].toString().startsWith(from.type->id);
+        return from.sign == Sign::Own && effect.evidence->subject.component->startsWith(from.type->id);
     if (from.type->isOptional && entry.breaks == Need::Parts) // few requests need it
         return !from.type->isBackground &&
                (to.isFromLog || effect.code == Code::ErrorsAbovePeers ||
-                (effect.code == Code::ErrorsHigh && effect.evidence[u"share"].toDouble() < 0.25));
+                (effect.code == Code::ErrorsHigh && *effect.evidence->figures.share < 0.25));
     if (cause.code == Code::SearchFallback)
-        return effect.evidence[u"setting"] == "searchBackend"_L1;
+        return effect.evidence->subject.setting == "searchBackend"_L1;
     if (familyOf(effect.code) == Family::Delivery && from.sign <= Sign::Report)
         return from.type->probes.contains(u"*");
     return std::nullopt;

@@ -25,8 +25,8 @@ struct PartSubject
     QString instance = {};
     bool isFromLog = false; ///< requests fail, and only their log points to the part
 
-    static PartSubject of(Code code, const QJsonObject &evidence);
-    static PartSubject of(const Finding &finding) { return of(finding.code, finding.evidence); }
+    static PartSubject of(Code code, const Evidence &evidence);
+    static PartSubject of(const Finding &finding) { return of(finding.code, *finding.evidence); }
     /// Null for a symptom.
     const PartKind *failing() const { return sign == Sign::Symptom ? nullptr : type; }
     bool isSamePart(const PartSubject &other) const;
@@ -36,11 +36,11 @@ struct PartSubject
 QString partOfProbe(const ClusterFile &file, const QString &name);
 
 /// The row of `resources/causes/reasons.json` for what the servers said; empty if none fits.
-QJsonObject partReasonIn(const QJsonObject &evidence);
+QJsonObject partReasonIn(const Evidence &evidence);
 /// What the servers said of the part, one text to a line.
-QString partWordsIn(const QJsonObject &evidence);
+QString partWordsIn(const Evidence &evidence);
 /// From the settings, or else from what the servers said; may be empty.
-QString partAddressIn(const QJsonObject &evidence);
+QString partAddressIn(const Evidence &evidence);
 
 /// Whether a request of the canary or a probe failed in a way that many things can cause.
 bool isFailedRequest(const Finding &finding);

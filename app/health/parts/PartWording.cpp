@@ -20,7 +20,7 @@ QString partNoun(const Phrases &phrases, const PartSubject &subject)
 }
 
 /// The server's words from the reason's phrase on.
-QString wordsOfReason(const QJsonObject &evidence)
+QString wordsOfReason(const Evidence &evidence)
 {
     const QString words = partWordsIn(evidence);
     for (const QJsonValue phrase : partReasonIn(evidence)[u"any"].toArray()) {
@@ -46,7 +46,7 @@ Steps firstFitting(const std::vector<PartSteps> &rows, const AdviceContext &s, c
         if ((reason.isEmpty() ? row.reasons.isEmpty() : row.reasons.contains(reason)) &&
             (row.product.isEmpty() || row.product == s.profile().name || row.product == s.profile().family) &&
             (row.nodes.isEmpty() || row.nodes == nodes) &&
-            (!row.isHosted || isOfProvider(partAddressIn(s.evidence()))) &&
+            (!row.isHosted || isOfProvider(partAddressIn(*s.finding().evidence))) &&
             std::ranges::none_of(row.values,
                                  [&s](const QString &name) { return partValue(s.finding(), name).isEmpty(); }))
             return row.steps;
@@ -58,7 +58,7 @@ Steps firstFitting(const std::vector<PartSteps> &rows, const AdviceContext &s, c
 
 QString partFails(const FindingText &finding)
 {
-    const PartSubject subject = PartSubject::of(finding.code(), finding.evidence());
+    const PartSubject subject = PartSubject::of(finding.finding());
     if (!subject.failing())
         return {};
     return finding.say({finding.word(u"reason") == u"slow" ? QT_TRANSLATE_NOOP("Wording", "{part} is slow on {nodes}")
@@ -70,7 +70,7 @@ QString partFails(const FindingText &finding)
 
 QString partBrief(const FindingText &finding)
 {
-    const PartKind *part = PartSubject::of(finding.code(), finding.evidence()).failing();
+    const PartKind *part = PartSubject::of(finding.finding()).failing();
     if (!part)
         return {};
     if (finding.word(u"reason") == u"slow")
@@ -86,23 +86,23 @@ QString partCause(const Phrases &phrases, const Finding &finding, bool isPast)
     const PartSubject subject = PartSubject::of(finding);
     if (!subject.failing() || subject.sign == PartSubject::Sign::Own || subject.type->isEach || isOver(finding))
         return {};
-    const QByteArray reason = partReasonIn(finding.evidence).value(isPast ? u"past" : u"text").toString().toUtf8();
+    const QByteArray reason = partReasonIn(*finding.evidence).value(isPast ? u"past" : u"text").toString().toUtf8();
     if (reason.isEmpty())
         return {};
-    const QString address = Wording::plain(partAddressIn(finding.evidence), 90);
+    const QString address = Wording::plain(partAddressIn(*finding.evidence), 90);
     QString part = partNoun(phrases, {subject.type});
     if (!address.isEmpty() && subject.type->noun.size() + address.size() + reason.size() < 90)
         part =
             phrases.say({QT_TRANSLATE_NOOP("Wording", "{part} at {address}")}, {{"part", part}, {"address", address}});
     return phrases.say({reason.constData()},
-                       {{"part", part}, {"words", Wording::plain(wordsOfReason(finding.evidence), 60)}});
+                       {{"part", part}, {"words", Wording::plain(wordsOfReason(*finding.evidence), 60)}});
 }
 
 Steps stepsForReason(const AdviceContext &situation)
 {
     static const std::vector<PartSteps> general = PartSteps::from(causeData(u"reasonSteps"));
     const PartKind *part = PartSubject::of(situation.finding()).failing();
-    const QString reason = part ? partReasonIn(situation.evidence()).value(u"id").toString() : QString();
+    const QString reason = part ? partReasonIn(*situation.finding().evidence).value(u"id").toString() : QString();
     // A known cause with a meaning of its own says more than the error that it ends in.
     const QString known = situation.evidence()[u"log"][u"known"].toString(situation.word(u"known"));
     if (const KnownCause *cause = knownCause(known);
@@ -122,18 +122,18 @@ Steps stepsForPart(const AdviceContext &situation, Steps others)
 QString partHost(const Finding &finding)
 {
     const PartKind *part = PartSubject::of(finding).type;
-    const QString host = QUrl(u"//"_s + partAddressIn(finding.evidence)).host();
+    const QString host = QUrl(u"//"_s + partAddressIn(*finding.evidence)).host();
     return host.isEmpty() && part ? part->id : host;
 }
 
 QString partValue(const Finding &finding, QStringView name)
 {
     if (name == u"partAddress")
-        return partAddressIn(finding.evidence);
+        return partAddressIn(*finding.evidence);
     const PartKind *part = name.endsWith(u"Setting") ? PartSubject::of(finding).type : nullptr;
     QStringList keys;
     for (const QJsonValue row : part ? part->settings : QJsonArray()) {
-        if (!finding.evidence.contains(u"partSetting") || finding.evidence[u"partSetting"] == row[u"address"])
+        if (!finding.evidence->part.setting || finding.evidence->part.setting == row[u"address"].toString())
             keys.append(row[name.chopped(7)].toString());
     }
     keys.removeDuplicates();

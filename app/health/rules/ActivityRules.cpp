@@ -49,7 +49,7 @@ double lostShare(const WayTrackers &ways, const Activity &activity)
 }
 
 /// Names the counted way that mostly fails, if all others are sound and one of them works.
-void nameLoneWay(ActivityLedger &ledger, const Activity &activity, QJsonObject &evidence)
+void nameLoneWay(ActivityLedger &ledger, const Activity &activity, Evidence &evidence)
 {
     std::vector<const WayReading *> failing;
     bool isAnotherWorking = false;
@@ -63,7 +63,7 @@ void nameLoneWay(ActivityLedger &ledger, const Activity &activity, QJsonObject &
             isAnotherWorking |= each.perMinute > 0 && each.recent.worked > 0 && !each.isInDoubt;
     }
     if (isAnotherWorking && failing.size() == 1 && failing[0]->recent.failed() > failing[0]->recent.worked)
-        evidence.insert(u"alone", failing[0]->way->counted);
+        evidence.users.loneWay = failing[0]->way->counted;
 }
 
 /// The thorough check waits for the database and the file store, and for no user's line.
@@ -97,41 +97,40 @@ Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code, 
     Finding symptom{code,
                     Severity::Warning,
                     countingNodes(input, reading),
-                    isSlow || (reading.extraTime.contains(u"part") && !reading.way->needs.contains(u"search"))
+                    isSlow || (reading.extraTime->part.kind && !reading.way->needs.contains(u"search"))
                         ? reading.extraTime
-                        : QJsonObject(),
+                        : EvidencePtr(),
                     {}};
     const bool isShared = trouble.nodes.empty() || std::erase_if(symptom.targets, [&trouble](TargetId id) {
                                                        return std::ranges::count(trouble.nodes, id) == 0;
                                                    }) == 0;
-    QJsonObject &evidence = symptom.evidence;
-    evidence.insert(u"activity", activity.id);
-    evidence.insert(u"shared", isShared);
-    evidence.insert(u"needs",
-                    QJsonArray::fromStringList(reading.way->needs + (isSlow ? activity.waits : QStringList())));
-    evidence.insert(u"attempts", std::round(isSlow ? trouble.attempts.worked : trouble.attempts.count()));
+    Evidence &evidence = symptom.evidence.edit();
+    evidence.subject.activity = activity.id;
+    evidence.isShared = isShared;
+    evidence.users.needs = reading.way->needs + (isSlow ? activity.waits : QStringList());
+    evidence.figures.attempts = std::round(isSlow ? trouble.attempts.worked : trouble.attempts.count());
     if (!isSlow) {
-        evidence.insert(u"failed", std::round(trouble.attempts.failed()));
-        evidence.insert(u"refused", trouble.attempts.refused > trouble.attempts.broken);
+        evidence.figures.failed = std::round(trouble.attempts.failed());
+        evidence.users.areRefused = trouble.attempts.refused > trouble.attempts.broken;
         if (reading.isLogged)
-            evidence.insert(u"proxyStatus", reading.status);
+            evidence.users.proxyStatus = reading.status;
         if (reading.hasOnlyErrors)
-            evidence.insert(u"onlyErrors", true);
+            evidence.details.set({"onlyErrors", true});
         return symptom;
     }
-    evidence.insert(u"ms", std::round(1000 * std::min(trouble.attempts.meanSeconds(), 1e6)));
+    evidence.figures.ms = std::round(1000 * std::min(trouble.attempts.meanSeconds(), 1e6));
     if (reading.usualSeconds > 0)
-        evidence.insert(u"usualMs", std::ceil(1000 * reading.usualSeconds));
+        evidence.details.set({"usualMs", std::ceil(1000 * reading.usualSeconds), Details::Figure});
     // The timer of a search includes the engine's time, and that of the database if the engine fails.
-    if (evidence.value(u"timeIn") == "query"_L1 && reading.way->needs.contains(u"search") &&
+    if (evidence.users.timeIn == "query"_L1 && reading.way->needs.contains(u"search") &&
         std::ranges::any_of(input.targets, usesSearchEngine)) {
-        evidence.insert(u"timeIn", u"engine"_s);
-        evidence.remove(u"part");
+        evidence.users.timeIn = u"engine"_s;
+        evidence.part.kind = {};
     }
-    if (activity.isTransfer && areOthersQuick && evidence.value(u"timeIn") == "elsewhere"_L1 &&
+    if (activity.isTransfer && areOthersQuick && evidence.users.timeIn == "elsewhere"_L1 &&
         std::ranges::all_of(symptom.targets, [&input](TargetId id) { return isThoroughCheckSlow(input.target(id)); })) {
-        evidence.insert(u"timeIn", u"files"_s);
-        evidence.insert(u"part", u"filestore"_s);
+        evidence.users.timeIn = u"files"_s;
+        evidence.part.kind = u"filestore"_s;
     }
     return symptom;
 }
@@ -153,9 +152,9 @@ bool mayBeSwitchedOff(const RuleInput &input, const WayReading &reading)
 void passOnPart(const Finding &symptom, Findings &findings)
 {
     for (ProposedFinding &each : findings.proposed) {
-        if (each.finding.code == Code::ErrorsHigh && symptom.evidence.contains(u"part") &&
+        if (each.finding.code == Code::ErrorsHigh && symptom.evidence->part.kind &&
             activityExplains(each.finding, symptom) == true)
-            each.finding.evidence.insert(u"part", symptom.evidence[u"part"]);
+            each.finding.evidence.edit().part.kind = symptom.evidence->part.kind;
     }
 }
 
@@ -236,7 +235,7 @@ void addSymptoms(const RuleInput &input, WayTrackers &ways, const Findings &find
         if (symptom.targets.empty() || (!isExplained && (!trouble.isProven || mayBeSwitchedOff(input, reading))))
             continue;
         if (code == Code::ActivityFailing)
-            symptom.evidence.insert(u"share", rounded(lostShare(ways, *reading.way->activity), 0.01));
+            symptom.evidence.edit().figures.share = rounded(lostShare(ways, *reading.way->activity), 0.01);
         symptoms.try_emplace({reading.way->activity, code}, symptom);
     }
 }
@@ -269,17 +268,15 @@ void addSlowTestPosts(const RuleInput &input, ActivityLedger &ledger, Findings &
     if (!isNewestLate || symptoms.contains({post, Code::ActivityFailing}) ||
         std::ranges::any_of(ledger.ways(), isTimed) || std::ranges::any_of(ledger.log().ways(), isTimed))
         return;
-    const QJsonObject evidence{{u"activity"_s, post->id},
-                               {u"shared"_s, nodes.size() == servingNodeCount(*input.file)},
-                               {u"needs"_s, QJsonArray::fromStringList(QStringList{u"database"_s} + post->waits)},
-                               {u"attempts"_s, late},
-                               {u"byCanary"_s, true},
-                               {u"ms"_s, qint64(newest->latency / 1ms)}};
+    const Evidence evidence{.subject = {.activity = post->id},
+                            .users = {.isByCanary = true, .needs = QStringList{u"database"_s} + post->waits},
+                            .figures = {.ms = double(newest->latency / 1ms), .attempts = double(late)},
+                            .isShared = nodes.size() == servingNodeCount(*input.file)};
     symptoms.try_emplace({post, Code::ActivitySlow},
                          Finding{Code::ActivitySlow, Severity::Warning, nodes, evidence, {}});
     std::erase_if(findings.proposed, [](const ProposedFinding &each) {
         return each.finding.code == Code::AnswerSlow &&
-               each.finding.evidence[u"endpoint"].toString().endsWith(u"/api/v4/posts");
+               each.finding.evidence->answer.endpoint->endsWith(u"/api/v4/posts");
     });
 }
 
@@ -302,9 +299,9 @@ void addUnconfirmedFailures(const RuleInput &input, const ActivityLedger &ledger
         if (symptom.targets.empty() || told.contains(reading.way->activity) || mayBeSwitchedOff(input, reading))
             continue;
         told << reading.way->activity;
-        symptom.evidence.insert(u"most", false);
-        symptom.evidence.insert(u"unconfirmed", true);
-        findings.add(Severity::Warning, symptom.code, symptom.targets, symptom.evidence, reading.way->activity->id);
+        symptom.evidence.edit().users.doMostFail = false;
+        symptom.evidence.edit().users.isUnconfirmed = true;
+        findings.add(Severity::Warning, symptom.code, symptom.targets, symptom.evidence);
     }
 }
 
@@ -321,10 +318,10 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
     addSlowTestPosts(input, ledger, findings, symptoms);
     for (auto &[key, symptom] : symptoms) {
         const Activity &activity = *key.first;
-        const double share = symptom.evidence.value(u"share").toDouble();
+        const double share = *symptom.evidence->figures.share;
         // A replica that lags hides only the newest posts.
-        const bool mayBeLag = activity.isOutage && symptom.evidence.value(u"refused").toBool() &&
-                              symptom.evidence.value(u"needs").toArray().contains(u"replica"_s);
+        const bool mayBeLag = activity.isOutage && symptom.evidence->users.areRefused == true &&
+                              symptom.evidence->users.needs->contains(u"replica"_s);
         // The first reading of an outage also has successes from before it.
         const bool lacksPrimary = activity.isOutage && activity.row.contains(u"probes") &&
                                   symptom.code == Code::ActivityFailing &&
@@ -332,20 +329,19 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
                                       return each.finding.code == Code::DatabaseNoPrimary;
                                   });
         // If half of the users fail, the few attempts of a small site are now and then mostly theirs.
-        const double most =
-            symptom.evidence.contains(u"proxyStatus")
-                ? std::clamp(0.5 + 1.5 / std::sqrt(1 + symptom.evidence.value(u"attempts").toDouble()), 0.55, 0.75)
-                : 0.55;
+        const double most = symptom.evidence->users.proxyStatus
+                                ? std::clamp(0.5 + 1.5 / std::sqrt(1 + *symptom.evidence->figures.attempts), 0.55, 0.75)
+                                : 0.55;
         const bool isMost = (share > most && !mayBeLag) || lacksPrimary;
         if (symptom.code == Code::ActivityFailing) {
 
-            symptom.evidence.insert(u"most", isMost);
+            symptom.evidence.edit().users.doMostFail = isMost;
             passOnPart(symptom, findings);
-            nameLoneWay(ledger, activity, symptom.evidence);
+            nameLoneWay(ledger, activity, symptom.evidence.edit());
         }
         findings.add(isMost && activity.isEssential ? Severity::Critical : Severity::Warning, symptom.code,
-                     symptom.targets, symptom.evidence, activity.id);
-        if (symptom.evidence.contains(u"byCanary") && symptom.evidence.value(u"attempts").toInt() < input.attempts)
+                     symptom.targets, symptom.evidence);
+        if (symptom.evidence->users.isByCanary && *symptom.evidence->figures.attempts < input.attempts)
             findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
     }
 }

@@ -111,37 +111,37 @@ void gather(Gathered &gathered, const QString &probe, const ProbeInfo &spec, con
     gathered.retryAfter = std::max(gathered.retryAfter, outcome.retryAfter);
 }
 
-QJsonArray toArray(const std::set<QString> &texts)
+QStringList listOf(const std::set<QString> &texts)
 {
-    return QJsonArray::fromStringList(QStringList(texts.begin(), texts.end()));
+    return {texts.begin(), texts.end()};
 }
 
-QJsonObject evidenceOf(const Gathered &gathered)
+Evidence evidenceOf(const Gathered &gathered)
 {
-    QJsonObject evidence{{u"endpoints"_s, toArray(gathered.endpoints)}, {u"probes"_s, toArray(gathered.probes)}};
+    Evidence evidence{.answer = {.endpoints = listOf(gathered.endpoints), .probes = listOf(gathered.probes)}};
     if (gathered.isRestricted)
-        evidence.insert(u"setting"_s, Restriction);
+        evidence.subject.setting = QString(Restriction);
     else if (!gathered.permissions.empty())
-        evidence.insert(u"permissions"_s, toArray(gathered.permissions));
+        evidence.details.set({"permissions", listOf(gathered.permissions)});
     if (gathered.lacksRoles)
-        evidence.insert(u"licensed"_s, gathered.isLicensed);
+        evidence.details.set({"licensed", gathered.isLicensed});
     if (!gathered.detail.isEmpty())
-        evidence.insert(u"detail"_s, fit(gathered.detail));
+        evidence.said.detail = fit(gathered.detail);
     if (!gathered.redirectTo.isEmpty())
-        evidence.insert(u"redirectTo"_s, fit(gathered.redirectTo));
+        evidence.details.set({"redirectTo", fit(gathered.redirectTo)});
     if (!gathered.localAddress.isEmpty())
-        evidence.insert(u"localAddress"_s, gathered.localAddress);
+        evidence.details.set({"localAddress", gathered.localAddress});
     if (!gathered.firstBytes.isEmpty())
-        evidence.insert(u"firstBytes"_s, fit(QString::fromUtf8(gathered.firstBytes)));
+        evidence.details.set({"firstBytes", fit(QString::fromUtf8(gathered.firstBytes))});
     if (gathered.status)
-        evidence.insert(u"status"_s, gathered.status);
+        evidence.answer.status = gathered.status;
     if (gathered.retryAfter.count() > 0)
-        evidence.insert(u"retryAfterMs"_s, static_cast<qint64>(gathered.retryAfter.count()));
+        evidence.details.set({"retryAfterMs", static_cast<qint64>(gathered.retryAfter.count())});
     return evidence;
 }
 
 /// Says so if the 429s at the proxy are the nodes'. A refused WebSocket shows no headers, so other answers tell.
-void addLimiter(const RuleInput &input, const TargetFacts &proxy, const Gathered &refused, QJsonObject &evidence)
+void addLimiter(const RuleInput &input, const TargetFacts &proxy, const Gathered &refused, Evidence &evidence)
 {
     std::set<QString> limited;
     for (const auto &[probe, known] : proxy.settings) {
@@ -152,12 +152,12 @@ void addLimiter(const RuleInput &input, const TargetFacts &proxy, const Gathered
             return limited.contains(probe) || proxy.specs.at(probe)->kind == ProbeInfo::Kind::WebSocket;
         }))
         return;
-    evidence.insert(u"fromNodes"_s, true);
+    evidence.answer.isFromNodes = true;
     for (const TargetInput &node : input.targets) {
         for (const QString &key : {u"ServiceSettings.TrustedProxyIPHeader.0"_s, u"RateLimitSettings.VaryByHeader"_s}) {
             if (const QString header = watchedValue(*node.facts, key).value_or(QString());
                 !header.isEmpty() && header != u"null")
-                evidence.insert(u"perClient"_s, true);
+                evidence.answer.isPerClient = true;
         }
     }
 }
@@ -183,7 +183,7 @@ static void ruleAnswers(const RuleInput &input, Findings &findings)
 {
     std::map<Code, Gathered> byCode;
     // If many targets answer alike, their evidence is built once and shared.
-    std::map<Code, std::pair<Gathered, QJsonObject>> last;
+    std::map<Code, std::pair<Gathered, EvidencePtr>> last;
     for (const TargetInput &target : input.targets) {
         // A node that limits the rate may do so before its url could be asked.
         const bool isUnjudged = target.facts->reachability.kind == Reachability::Kind::Unknown;
@@ -234,19 +234,19 @@ static void ruleAnswers(const RuleInput &input, Findings &findings)
                 code == Code::AuthForbidden && input.file->nodes.size() == 1 && lacksRoles(*target.facts);
             gathered.isLicensed = gathered.lacksRoles && !runsUnlicensed(*target.facts);
             auto &[like, evidence] = last[code];
-            if (evidence.isEmpty() || like != gathered)
+            if (!evidence || like != gathered)
                 evidence = evidenceOf(gathered);
-            findings.add(code, {target.id}, evidence);
+            findings.add(code, {target.id}, evidence, u"any setting"_s);
             if (code == Code::AnswerRateLimited && target.settings->isProxy)
-                addLimiter(input, *target.facts, gathered, findings.proposed.back().finding.evidence);
+                addLimiter(input, *target.facts, gathered, findings.proposed.back().finding.evidence.edit());
             like = std::move(gathered);
         }
         if (slowest) {
-            QJsonObject evidence{{u"ms"_s, rounded(static_cast<double>(slowest->latency.count()) / 1000)},
-                                 {u"endpoint"_s, slowest->endpoint},
-                                 {u"limitMs"_s, static_cast<qint64>(input.rules().slow.count())}};
+            Evidence evidence{.answer = {.endpoint = slowest->endpoint},
+                              .figures = {.ms = rounded(static_cast<double>(slowest->latency.count()) / 1000)},
+                              .details = {{"limitMs", static_cast<qint64>(input.rules().slow.count())}}};
             if (slowest->isTimeout)
-                evidence.insert(u"timeout"_s, true);
+                evidence.details.set({"timeout", true});
             findings.add(Code::AnswerSlow, {target.id}, evidence);
             if (!isOftenLate(input, target))
                 findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
@@ -270,12 +270,12 @@ static void ruleMetricsUnavailable(const RuleInput &input, Findings &findings)
             const bool isMissing = outcome.kind == Outcome::Kind::Failed || outcome.kind == Outcome::Kind::Absent;
             if (!isMissing)
                 continue;
-            QJsonObject evidence{
-                {u"kind"_s, outcome.kind == Outcome::Kind::Absent ? u"absent"_s : failureName(outcome.failure)}};
+            Evidence evidence{
+                .answer = {.kind = outcome.kind == Outcome::Kind::Absent ? u"absent"_s : failureName(outcome.failure)}};
             if (const auto spec = facts.specs.find(probe); spec != facts.specs.end())
-                evidence.insert(u"endpoint"_s, spec->second->endpoint);
+                evidence.answer.endpoint = spec->second->endpoint;
             if (current(facts.metrics) && facts.metrics->value.isProfile)
-                evidence.insert(u"counted"_s, true);
+                evidence.details.set({"counted", true});
             findings.add(Code::MetricsUnavailable, {id}, evidence);
         }
     }

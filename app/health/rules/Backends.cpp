@@ -29,14 +29,15 @@ void rulePools(const RuleInput &input, Findings &findings)
             const bool isFull = pool.used >= pool.most && pool.waits > before.waits;
             findings.add(
                 isFull ? Severity::Critical : Severity::Warning, Code::DatabaseConnections, {node.id},
-                {{u"name"_s, fit(name)}, {u"connections"_s, pool.used}, {u"most"_s, pool.most}, {u"full"_s, isFull}},
-                name);
+                Evidence{
+                    .subject = {.name = fit(name)},
+                    .details = {{"connections", pool.used, Details::Figure}, {"most", pool.most}, {"full", isFull}}});
         }
     }
 }
 
-/// Empty unless the gauges are alive and show a lag.
-QJsonObject gaugedLag(const RuleInput &input, const TargetInput &node, const TargetFacts &known, const QString &name)
+/// Null unless the gauges are alive and show a lag.
+EvidencePtr gaugedLag(const RuleInput &input, const TargetInput &node, const TargetFacts &known, const QString &name)
 {
     const Known<MetricsFact> &metrics = *node.facts->metrics;
     const LagFigures lag = metrics.value.lags.value(name);
@@ -52,11 +53,11 @@ QJsonObject gaugedLag(const RuleInput &input, const TargetInput &node, const Tar
     };
     if (isTimed ? !isLate(lag) || !isLate(trail.before) : !trail.farSince || metrics.at - *trail.farSince <= limit)
         return {};
-    QJsonObject evidence{{u"name"_s, name.isEmpty() ? u"?"_s : fit(name)}};
+    Evidence evidence{.subject = {.name = name.isEmpty() ? u"?"_s : fit(name)}};
     if (isTimed)
-        evidence.insert(u"lagSeconds"_s, std::round(lag.seconds.value_or(0) * units.seconds));
+        evidence.details.set({"lagSeconds", std::round(lag.seconds.value_or(0) * units.seconds), Details::Figure});
     if (lag.bytes && units.isBytes)
-        evidence.insert(u"bytes"_s, *lag.bytes);
+        evidence.details.set({"bytes", *lag.bytes, Details::Figure});
     return evidence;
 }
 
@@ -74,10 +75,10 @@ void ruleGaugedLag(const RuleInput &input, Findings &findings)
         if (!node.isLive() || !current(node.facts->metrics))
             continue;
         for (const QString &name : node.facts->metrics->value.lags.keys()) {
-            if (const QJsonObject evidence =
+            if (const EvidencePtr evidence =
                     gaugedLag(input, node, known == input.targets.end() ? *node.facts : *known->facts, name);
-                !evidence.isEmpty() && told.insert(name).second)
-                findings.add(Code::DatabaseReplicaLag, {}, evidence, name);
+                evidence && told.insert(name).second)
+                findings.add(Code::DatabaseReplicaLag, {}, evidence);
         }
     }
 }

@@ -38,13 +38,13 @@ std::map<QString, const Member *> openMembers(const RuleInput &input, std::span<
     return members;
 }
 
-void addKeys(const QStringList &keys, QJsonObject &evidence)
+void addKeys(const QStringList &keys, Evidence &evidence)
 {
-    QJsonArray shown;
+    QStringList shown;
     for (const QString &key : keys.mid(0, 100))
         shown.append(fit(key));
-    evidence.insert(u"keys"_s, shown);
-    evidence.insert(u"maskedOnly"_s, false);
+    evidence.compared.keys = shown;
+    evidence.details.set({"maskedOnly", false});
 }
 
 /// Judges the peers of one version.
@@ -80,8 +80,8 @@ public:
             return groups;
         };
         const Grouping &grouping = groupsOf(hashes) == groupsOf(variants) ? hashes : variants;
-        QJsonObject evidence = grouping.evidence(*m_input.file, u"hashes"_s);
-        evidence.insert(u"version"_s, fit(m_version));
+        Evidence evidence = grouping.asHashes(*m_input.file);
+        evidence.version = fit(m_version);
         addKeys(m_difference.keys, evidence);
         m_findings.add(Code::ConfigMismatch, grouping.named, evidence, m_version);
         return true;
@@ -130,10 +130,10 @@ private:
         for (const auto &[hash, having] : hashes)
             all += having.names.size();
         Grouping grouping;
-        QJsonObject groups;
+        Evidence::Compared::Groups groups;
         bool isRead = !isAnyReadingOutdated(m_configs);
         for (const auto &[hash, having] : hashes) {
-            groups.insert(hash, QJsonArray::fromStringList(having.names));
+            groups.insert(hash, having.names);
             grouping.groups[hash] = having.nodes;
             if (having.names.size() * 2 > all)
                 grouping.majority = hash;
@@ -146,18 +146,16 @@ private:
         if (!isOpen && followsBuild(grouping, byBuild(m_input, m_nodes)))
             return;
         std::ranges::sort(grouping.named);
-        QJsonObject evidence{{u"hashes"_s, groups},
-                             {u"majority"_s, grouping.majority ? *grouping.majority : QJsonValue()},
-                             {u"version"_s, fit(m_version)}};
+        Evidence evidence{.compared = {.hashes = groups, .majority = grouping.majority}, .version = fit(m_version)};
         if (isRead) {
             addKeys({}, evidence);
-            evidence.insert(m_difference.hasUnreadable ? u"unreadable"_s : u"maskedOnly"_s, true);
+            evidence.details.set({m_difference.hasUnreadable ? "unreadable" : "maskedOnly", true});
             if (!m_difference.ownInHash.isEmpty())
-                evidence.insert(u"ownKeys"_s, QJsonArray::fromStringList(m_difference.ownInHash));
+                evidence.details.set({"ownKeys", m_difference.ownInHash});
         }
         if (!listsHashOfStart(m_version))
             return m_findings.add(Code::ConfigMismatch, grouping.named, evidence, m_version);
-        evidence.insert(u"mayBeFromStart"_s, true);
+        evidence.details.set({"mayBeFromStart", true});
         m_findings.add(Severity::Warning, Code::ConfigMismatch, grouping.named, evidence, m_version);
     }
 
@@ -199,9 +197,9 @@ void ruleSettingsFiles(const RuleInput &input, Findings &findings)
             continue;
         const Grouping grouping =
             groupBy(input, peers, [&](const TargetInput &t) { return difference.variants.value(nodes.indexOf(t.id)); });
-        QJsonObject evidence = grouping.evidence(*input.file, u"hashes"_s);
+        Evidence evidence = grouping.asHashes(*input.file);
         addKeys(difference.keys, evidence);
-        evidence.insert(u"file"_s, files.front().file);
+        evidence.file = files.front().file;
         const TargetSettings &first = *input.target(peers.front()).settings;
         findings.add(Severity::Warning, Code::ConfigMismatch, grouping.named, evidence, first.product + first.role);
     }

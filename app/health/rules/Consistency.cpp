@@ -18,7 +18,7 @@ namespace {
 /// are the nodes of one group, it names them, and without a majority only them.
 template <class ByKeyAndNode>
 void addLackedItems(const RuleInput &input, const ByKeyAndNode &values, const QString &setting, Grouping &grouping,
-                    QJsonObject &evidence)
+                    Evidence &evidence)
 {
     const QString prefix = setting + u": "_s;
     QStringList items;
@@ -33,9 +33,9 @@ void addLackedItems(const RuleInput &input, const ByKeyAndNode &values, const QS
     }
     items.removeDuplicates();
     if (!items.isEmpty())
-        evidence.insert(u"items"_s, QJsonArray::fromStringList(items));
+        evidence.details.set({"items", items});
     if (lacking.size() == 1) {
-        evidence.insert(u"lacking"_s, namesOf(input, *lacking.begin()));
+        evidence.details.set({"lacking", namesOf(input, *lacking.begin())});
         grouping.named = grouping.majority ? grouping.named : *lacking.begin();
     }
 }
@@ -65,13 +65,12 @@ static void ruleVersion(const RuleInput &input, Findings &findings)
     for (const auto &peers : nodesByProgram(input)) {
         const Grouping grouping = groupBy(input, peers, [](const TargetInput &t) { return fit(versionOf(t)); });
         if (grouping.differs()) {
-            findings.add(Code::VersionMismatch, grouping.named, grouping.evidence(*input.file, u"versions"_s));
+            findings.add(Code::VersionMismatch, grouping.named, grouping.asVersions(*input.file));
         } else if (const Grouping builds = byBuild(input, peers); builds.differs() && grouping.majority) {
-            QJsonObject evidence = grouping.evidence(*input.file, u"versions"_s);
-            evidence.insert(u"version"_s, *grouping.majority);
-            const QJsonObject ofBuilds = builds.evidence(*input.file, u"builds"_s);
-            for (auto entry = ofBuilds.begin(); entry != ofBuilds.end(); ++entry)
-                evidence.insert(entry.key(), entry.value());
+            Evidence evidence = grouping.asVersions(*input.file);
+            evidence.version = *grouping.majority;
+            evidence.compared.builds = builds.names(*input.file);
+            evidence.compared.majority = builds.majority;
             findings.add(Severity::Warning, Code::VersionMismatch, builds.named, evidence);
         }
     }
@@ -89,8 +88,8 @@ static void ruleClientConfig(const RuleInput &input, Findings &findings)
                 const Grouping grouping = byClientHash(input, same);
                 if (!grouping.differs())
                     continue;
-                QJsonObject evidence = grouping.evidence(*input.file, u"hashes"_s);
-                evidence.insert(u"version"_s, fit(version));
+                Evidence evidence = grouping.asHashes(*input.file);
+                evidence.version = fit(version);
                 findings.add(Code::ConfigClientMismatch, grouping.named, evidence, version);
             }
         }
@@ -111,7 +110,7 @@ static void ruleSchema(const RuleInput &input, Findings &findings)
             });
         }
         if (grouping.differs())
-            findings.add(Code::SchemaMismatch, grouping.named, grouping.evidence(*input.file, u"versions"_s));
+            findings.add(Code::SchemaMismatch, grouping.named, grouping.asVersions(*input.file));
     }
 }
 
@@ -173,14 +172,14 @@ static void ruleSettings(const RuleInput &input, Findings &findings)
             });
             if (!grouping.differs())
                 continue;
-            QJsonObject evidence = grouping.evidence(*input.file, u"values"_s);
-            evidence.insert(u"setting"_s, fit(key));
+            Evidence evidence{.subject = {.setting = fit(key)},
+                              .compared = {.values = grouping.names(*input.file), .majority = grouping.majority}};
             addLackedItems(input, values, key, grouping, evidence);
             for (const auto &[value, nodes] : grouping.groups) { // for the advice to compare with
                 if (!grouping.majority && std::ranges::count(nodes, grouping.named.front()) == 0)
-                    evidence.insert(u"unlike"_s, input.file->targetName(nodes.front()));
+                    evidence.details.set({"unlike", input.file->targetName(nodes.front())});
             }
-            findings.add(Code::SettingMismatch, grouping.named, evidence, key);
+            findings.add(Code::SettingMismatch, grouping.named, evidence);
         }
     }
 }

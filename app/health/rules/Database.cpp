@@ -16,31 +16,32 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// It has the pid of no process but a client's, because scripts may end that.
-QJsonObject evidenceOf(const Blockage &blockage)
+Evidence evidenceOf(const Blockage &blockage)
 {
     using Holder = Blockage::Holder;
-    QJsonObject evidence{{u"waitedSeconds"_s, std::round(blockage.seconds)}, {u"waiters"_s, blockage.waiters}};
+    Evidence evidence{.details = {{"waitedSeconds", std::round(blockage.seconds), Details::Figure},
+                                  {"waiters", blockage.waiters, Details::Figure}}};
     if (!blockage.root.database.isEmpty())
-        evidence.insert(u"holderDatabase"_s, blockage.root.database);
+        evidence.details.set({"holderDatabase", blockage.root.database});
     switch (blockage.holder) {
     case Holder::Client:
         if (!blockage.table.isEmpty())
-            evidence.insert(u"table"_s, blockage.table);
-        evidence.insert(u"transactionSeconds"_s, blockage.root.seconds);
+            evidence.details.set({"table", blockage.table});
+        evidence.details.set({"transactionSeconds", blockage.root.seconds, Details::Figure});
         [[fallthrough]];
     case Holder::Prepared:
-        evidence.insert(u"pid"_s, blockage.root.pid);
-        evidence.insert(u"session"_s, sessionSummary(blockage.root));
+        evidence.pid = blockage.root.pid;
+        evidence.details.set({"session", sessionSummary(blockage.root), Details::Figure});
         break;
     case Holder::Replay:
-        evidence.insert(u"holder"_s, u"replay"_s);
+        evidence.details.set({"holder", u"replay"_s});
         break;
     case Holder::Background:
-        evidence.insert(u"holder"_s, u"background"_s);
-        evidence.insert(u"process"_s, sessionSummary(blockage.root));
+        evidence.details.set({"holder", u"background"_s});
+        evidence.details.set({"process", sessionSummary(blockage.root)});
         break;
     case Holder::Unknown:
-        evidence.insert(u"holder"_s, u"unknown"_s);
+        evidence.details.set({"holder", u"unknown"_s});
         break;
     case Holder::SynchronousReplica:
         break;
@@ -57,7 +58,7 @@ public:
           m_servers(std::span(input.targets).subspan(input.file->databaseId(0).index())),
           m_areNodesFailing(std::ranges::any_of(findings.proposed, [](const ProposedFinding &each) {
               return each.finding.code == Code::ComponentFailed &&
-                     each.finding.evidence[u"component"].toString().startsWith(u"database");
+                     each.finding.evidence->subject.component->startsWith(u"database");
           }))
     {}
 
@@ -79,13 +80,13 @@ public:
             // The advice runs on the server, where a pooler's port does not lead to it.
             if (status->port > 0 && status->port != server.settings->url.port()) {
                 for (std::size_t i = first; i < m_findings.proposed.size(); ++i)
-                    m_findings.proposed[i].finding.evidence.insert(u"serverPort"_s, status->port);
+                    m_findings.proposed[i].finding.evidence.edit().details.set({"serverPort", status->port});
             }
         }
         judgeRoles();
         for (ProposedFinding &each : std::span(m_findings.proposed).subspan(before)) {
             if (const QString manager = managerOf(each.finding); !manager.isEmpty())
-                each.finding.evidence.insert(u"manager"_s, manager);
+                each.finding.evidence.edit().part.manager = manager;
         }
     }
 
@@ -180,7 +181,7 @@ private:
     }
 
     /// Names the primary if it has taken over from this server, or if a manager would see to that.
-    void addPrimary(const TargetInput &server, QJsonObject &evidence) const
+    void addPrimary(const TargetInput &server, Evidence &evidence) const
     {
         const bool wasPrimary = server.facts->databaseTrail.wasReplica == false;
         const QString system = server.facts->database ? server.facts->database->value.system : QString();
@@ -189,24 +190,24 @@ private:
             if (!status || status->isReplica || (!system.isEmpty() && status->system != system))
                 continue;
             if (wasPrimary && status->timeline > server.facts->databaseTrail.timeline)
-                evidence.insert(u"tookOver"_s, true);
+                evidence.details.set({"tookOver", true});
             else if (wasPrimary || status->manager.isEmpty())
                 continue;
-            evidence.insert(u"primary"_s, other.settings->name);
+            evidence.details.set({"primary", other.settings->name});
             return;
         }
     }
 
-    void addConnections(Severity severity, const TargetInput &server, const DatabaseFact &status, QJsonObject evidence)
+    void addConnections(Severity severity, const TargetInput &server, const DatabaseFact &status, Evidence evidence)
     {
         if (!status.limitedBy.isEmpty()) {
-            evidence.insert(u"limitedBy"_s, status.limitedBy);
-            evidence.insert(u"limitedName"_s, fit(limitedName(*m_input.file, status)));
+            evidence.details.set({"limitedBy", status.limitedBy});
+            evidence.details.set({"limitedName", fit(limitedName(*m_input.file, status))});
         }
         m_findings.add(severity, Code::DatabaseConnections, {server.id}, evidence);
     }
 
-    void addOutage(const TargetInput &server, QJsonObject evidence)
+    void addOutage(const TargetInput &server, Evidence evidence)
     {
         const auto isAnother = [&](const QString &role) {
             return std::ranges::any_of(m_servers, [&](const TargetInput &other) {
@@ -223,7 +224,7 @@ private:
         const bool wasReplica = trail.wasReplica == true && trail.positions.empty();
         const bool isMinor = isSpared || wasReplica || (hasPrimary && !m_areNodesFailing);
         if (isOnlyFromHere)
-            evidence.insert(u"onlyFromHere"_s, true);
+            evidence.details.set({"onlyFromHere", true});
         else
             addPrimary(server, evidence);
         m_findings.add(isOnlyFromHere ? Severity::Unknown
@@ -242,18 +243,19 @@ private:
         const DatabaseFact *fact = current(server.facts->database);
         if (!fact)
             return;
-        const QJsonObject detail{{u"detail"_s, Wording::plain(fact->error, 300)}};
+        const Evidence detail{.said = {.detail = Wording::plain(fact->error, 300)}};
         // A pooler says the same of a server that is down and of one that only refuses our role.
         const bool isOurLogin = fact->error.contains(u"server login has been failing") &&
                                 doNodesManageWithout(server) && !areReplicasCutOff();
         if (fact->access == Access::NotReady && !isOurLogin)
             addOutage(server, detail);
         else if (fact->access == Access::Full)
-            addConnections(Severity::Critical, server, *fact, {{u"full"_s, true}});
+            addConnections(Severity::Critical, server, *fact, Evidence{.details = {{"full", true}}});
         else if (fact->access == Access::Refused || isOurLogin)
             m_findings.add(Code::DatabaseAccess, {server.id}, detail);
         else if (fact->access == Access::NoRights && server.settings->login)
-            m_findings.add(Code::DatabaseAccess, {server.id}, {{u"user"_s, fit(server.settings->login->user)}});
+            m_findings.add(Code::DatabaseAccess, {server.id},
+                           Evidence{.details = {{"user", fit(server.settings->login->user)}}});
     }
 
     /// `age` is the server's own estimate. It only counts for a lag from before the watch that lasted for a second
@@ -265,12 +267,13 @@ private:
         const double seconds = std::max(double(lag.seen.count()) / 1000, isOlder && delay == 0 ? age : 0);
         if (lag.bytes <= 0 || (seconds - delay) * 1000 <= double(m_input.rules().replicaLag.count()))
             return;
-        QJsonObject evidence{{u"bytes"_s, lag.bytes}, {u"lagSeconds"_s, std::ceil(seconds)}};
+        Evidence evidence{
+            .details = {{"bytes", lag.bytes, Details::Figure}, {"lagSeconds", std::ceil(seconds), Details::Figure}}};
         if (!name.isEmpty()) {
-            evidence.insert(u"name"_s, name);
-            evidence.insert(u"unlisted"_s, true);
+            evidence.subject.name = name;
+            evidence.details.set({"unlisted", true});
         }
-        m_findings.add(Code::DatabaseReplicaLag, std::move(targets), evidence, name);
+        m_findings.add(Code::DatabaseReplicaLag, std::move(targets), evidence);
     }
 
     void judgeReplica(const TargetInput &server, const DatabaseFact &status)
@@ -278,7 +281,7 @@ private:
         if (status.unread.contains(statusPart::Replication))
             return;
         if (status.isPaused)
-            return m_findings.add(Code::DatabaseReplicaLag, {server.id}, {{u"paused"_s, true}});
+            return m_findings.add(Code::DatabaseReplicaLag, {server.id}, Evidence{.details = {{"paused", true}}});
         if (!status.isStreaming)
             return m_findings.add(Code::DatabaseReplicaDisconnected, {server.id}, {});
         for (const TargetInput &other : m_servers) {
@@ -304,11 +307,12 @@ private:
             QJsonArray names;
             for (const QString &name : status.invalidIndexes)
                 names.append(fit(name));
-            m_findings.add(Code::DatabaseInvalidIndex, {server.id}, {{u"indexes"_s, names}});
+            m_findings.add(Code::DatabaseInvalidIndex, {server.id}, Evidence{.details = {{"indexes", names}}});
         }
         if (status.transactionAge >= 5e8)
             m_findings.add(status.transactionAge >= 1e9 ? Severity::Critical : Severity::Warning,
-                           Code::DatabaseWraparound, {server.id}, {{u"value"_s, status.transactionAge}});
+                           Code::DatabaseWraparound, {server.id},
+                           Evidence{.details = {{"value", status.transactionAge, Details::Figure}}});
         const QStringList &delayed = m_input.file->database.delayedReplicas;
         for (const DatabaseFact::Sender &sender : unlistedReplicas(server)) {
             if (!delayed.contains(sender.address, Qt::CaseInsensitive) &&
@@ -324,19 +328,20 @@ private:
             const bool isFull = status.connections >= status.available;
             // On a replica that the nodes do not use, the busiest role is somebody else's.
             const bool mayBeForeign = status.isReplica && status.limitedBy == u"role" && !m_areNodesFailing;
-            addConnections(
-                isFull && !mayBeForeign ? Severity::Critical : Severity::Warning, server, status,
-                {{u"connections"_s, status.connections}, {u"most"_s, status.available}, {u"full"_s, isFull}});
+            addConnections(isFull && !mayBeForeign ? Severity::Critical : Severity::Warning, server, status,
+                           Evidence{.details = {{"connections", status.connections, Details::Figure},
+                                                {"most", status.available},
+                                                {"full", isFull}}});
         }
         for (const DatabaseFact::Slot &slot : status.slots) {
             // A connected replica that retains WAL is reported for its lag.
             if (!slot.isLost && (slot.bytes <= status.walLimit || (slot.isActive && !slot.isLogical)))
                 continue;
-            QJsonObject evidence{
-                {u"name"_s, fit(slot.name)}, {u"bytes"_s, slot.bytes}, {u"invalidated"_s, slot.isLost}};
+            Evidence evidence{.subject = {.name = fit(slot.name)},
+                              .details = {{"bytes", slot.bytes, Details::Figure}, {"invalidated", slot.isLost}}};
             if (slot.isActive && !slot.isLost)
-                evidence.insert(u"active"_s, true);
-            m_findings.add(Code::DatabaseSlot, {server.id}, evidence, slot.name);
+                evidence.details.set({"active", true});
+            m_findings.add(Code::DatabaseSlot, {server.id}, evidence);
         }
     }
 
@@ -400,7 +405,8 @@ private:
                                                        : server.facts->reachability.kind != Reachability::Kind::Down);
         }
         if (const TargetInput *demoted = demotedPrimary())
-            m_findings.add(Code::DatabaseNoPrimary, replicas, {{u"demoted"_s, demoted->settings->name}});
+            m_findings.add(Code::DatabaseNoPrimary, replicas,
+                           Evidence{.details = {{"demoted", demoted->settings->name}}});
         else if (!mayHavePrimary && !replicas.empty() && m_areNodesFailing)
             m_findings.add(Code::DatabaseNoPrimary, replicas, {});
         for (const auto &[system, ids] : primaries) {
@@ -416,8 +422,8 @@ private:
                 return id != newest && isSince(id, newest) && isSince(newest, id);
             };
             if (std::ranges::any_of(ids, isRival))
-                m_findings.add(Code::DatabaseTwoPrimaries, ids, {{u"newest"_s, m_input.file->targetName(newest)}},
-                               system);
+                m_findings.add(Code::DatabaseTwoPrimaries, ids,
+                               Evidence{.details = {{"newest", m_input.file->targetName(newest)}}}, system);
         }
     }
 

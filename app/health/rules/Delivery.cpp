@@ -114,18 +114,17 @@ void addGroup(const RuleInput &input, Code code, const std::vector<Pair> &group,
     else if (to.size() > 1 && from.size() == 1)
         named = from;
     named = inOrder(std::move(named));
-    QJsonObject evidence{{u"from"_s, namesOf(input, from)}, {u"to"_s, namesOf(input, to)}};
+    Evidence evidence{.details = {{"from", namesOf(input, from)}, {"to", namesOf(input, to)}}};
     if (isSelf)
-        evidence.insert(u"self"_s, true);
+        evidence.details.set({"self", true});
     if (code == Code::DeliveryFailed) {
-        evidence.insert(u"sent"_s, sent);
-        evidence.insert(u"lost"_s, lost);
+        evidence.details.set({"sent", sent, Details::Figure});
+        evidence.details.set({"lost", lost, Details::Figure});
     } else {
-        evidence.insert(u"ms"_s, rounded(static_cast<double>(slowest.count()) / 1000));
-        evidence.insert(u"limitMs"_s, static_cast<qint64>(input.rules().deliverySlow.count()));
+        evidence.figures.ms = rounded(static_cast<double>(slowest.count()) / 1000);
+        evidence.details.set({"limitMs", static_cast<qint64>(input.rules().deliverySlow.count())});
     }
-    const QString about = from.size() > to.size() ? u"to"_s : u"from"_s;
-    findings.add(code, named, evidence, about);
+    findings.add(code, named, evidence, from.size() > to.size() ? u"to"_s : u"from"_s);
 }
 
 void addAll(const RuleInput &input, Code code, std::vector<Pair> bad, std::size_t judged, Findings &findings)
@@ -178,11 +177,11 @@ static void ruleWebsockets(const RuleInput &input, Findings &findings)
             continue;
         if (!isProxy && fact->status != 0)
             nodesOwn.insert(fact->status);
-        QJsonObject evidence;
+        Evidence evidence;
         if (fact->status != 0)
-            evidence.insert(u"status"_s, fact->status);
+            evidence.answer.status = fact->status;
         if (!fact->detail.isEmpty())
-            evidence.insert(u"detail"_s, fit(fact->detail));
+            evidence.said.detail = fit(fact->detail);
         findings.add(isProxy ? Code::ProxyWebsocketRefused : Code::NodeWebsocketRefused, {target.id}, evidence);
     }
 }
@@ -195,7 +194,7 @@ static void ruleOrigin(const RuleInput &input, Findings &findings)
     const WebsocketFact *fact = proxy.isLive() ? current(proxy.facts->websocket) : nullptr;
     if (!fact || fact->refusedOrigin.isEmpty())
         return;
-    QJsonObject evidence{{u"origin"_s, fit(fact->refusedOrigin)}};
+    Evidence evidence{.details = {{"origin", fit(fact->refusedOrigin)}}};
     for (const TargetInput &node : input.targets) {
         if (!node.settings->isNode() || !node.isLive() || node.settings->product != proxy.settings->product)
             continue;
@@ -204,7 +203,7 @@ static void ruleOrigin(const RuleInput &input, Findings &findings)
             return;
         const QString site = siteUrlOf(node);
         if (!site.isEmpty() && QUrl(site).adjusted(QUrl::RemovePath) != QUrl(fact->refusedOrigin))
-            evidence.insert(u"siteUrl"_s, fit(site));
+            evidence.details.set({"siteUrl", fit(site)});
     }
     findings.add(Code::ProxyOriginRefused, {proxy.id}, evidence);
 }

@@ -3,6 +3,7 @@
 #include "health/rules/DumpRules.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartSubject.h"
+#include "health/state/EvidenceJson.h"
 #include "stacks/Places.h"
 #include <QJsonArray>
 
@@ -28,7 +29,7 @@ bool isAwaitedPartBlamed(const QString &place, const Findings &findings)
     const PartSubject awaited{partWith(&PartKind::places, place)};
     return awaited.type && std::ranges::any_of(findings.proposed, [&awaited](const ProposedFinding &each) {
                const Finding &finding = each.finding;
-               return finding.evidence[u"component"].toString().contains(awaited.type->kind) ||
+               return finding.evidence->subject.component->contains(awaited.type->kind) ||
                       (entryOf(finding.code).breaks.testFlag(Need::Parts) && finding.severity >= Severity::Warning &&
                        awaited.isSamePart(PartSubject::of(finding)));
            });
@@ -44,7 +45,9 @@ void ruleGoroutinesWaiting(const RuleInput &input, Findings &findings)
             continue;
         for (const auto key : {"stack"_L1, "sources"_L1, "excess"_L1, "before"_L1, "onPeer"_L1})
             place.remove(key);
-        findings.add(Code::GoroutinesWaiting, {target.id}, place);
+        EvidencePtr evidence = evidenceFrom(place);
+        evidence.edit().details.set({"waiting", place.value(u"waiting"), Details::Figure});
+        findings.add(Code::GoroutinesWaiting, {target.id}, evidence);
     }
 }
 
@@ -57,8 +60,8 @@ void addPlacesToCounts(const RuleInput &input, Findings &findings)
             finding.code != Code::NodeGoroutinesOverThreshold)
             continue;
         if (const QJsonObject place = excessPlaceOf(input.target(finding.targets.front())); !place.isEmpty()) {
-            finding.evidence.insert(u"place", place[u"place"]);
-            finding.evidence.insert(u"function", place[u"function"]);
+            finding.evidence.edit().part.place = place[u"place"].toString();
+            finding.evidence.edit().part.function = place[u"function"].toString();
         }
     }
 }

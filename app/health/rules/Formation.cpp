@@ -106,10 +106,11 @@ void addNotFormed(const RuleInput &input, const QString &address, const Nodes &n
     const Nodes able = those(
         input, nodes, [](const TargetInput &node) { return isSwitchedOn(node) == true && isLicensed(node) != false; });
     const bool isBroken = able.size() > 1;
-    QJsonObject evidence{{u"address"_s, fit(address)}, {u"reason"_s, isBroken ? u"gossip"_s : u"unknown"_s}};
+    Evidence evidence{.said = {.reason = isBroken ? u"gossip"_s : u"unknown"_s},
+                      .details = {{"address", fit(address)}}};
     if (!isBroken && (!unlicensed.empty() || !off.empty())) {
-        evidence.insert(u"reason"_s, unlicensed.empty() ? u"disabled"_s : u"licence"_s);
-        evidence.insert(u"lacking"_s, namesOf(input, unlicensed.empty() ? off : unlicensed));
+        evidence.said.reason = unlicensed.empty() ? u"disabled"_s : u"licence"_s;
+        evidence.details.set({"lacking", namesOf(input, unlicensed.empty() ? off : unlicensed)});
     }
     findings.add(isBroken ? Severity::Critical : Severity::Warning, Code::ClusterNotFormed, nodes, evidence, address);
 }
@@ -170,7 +171,7 @@ static void ruleLicenceEnd(const RuleInput &input, Findings &findings)
     }
     if (end.isValid() && end <= input.utc.addDays(WarningDays))
         findings.add(Code::LicenseExpires, {},
-                     {{u"date"_s, end.date().toString(Qt::ISODate)}, {u"expired"_s, end < input.utc}});
+                     Evidence{.details = {{"date", end.date().toString(Qt::ISODate)}, {"expired", end < input.utc}}});
 }
 
 /// What a row only recommends is a note: it must not make a working cluster look ill.

@@ -43,15 +43,16 @@ static void ruleGossipAccess(const RuleInput &input, Findings &findings)
             const Outcome &outcome = target.facts->outcomes.at(target.facts->gossip->probe);
             const bool isAssumed = !target.settings->gossipIsWritten && !target.facts->hasGossipAnswered;
             findings.add(isAssumed ? Severity::Info : Severity::Warning, Code::GossipUnreachable, {target.id},
-                         QJsonObject{{u"kind"_s, failureName(outcome.failure)},
-                                     {u"port"_s, target.settings->gossip ? target.settings->gossip->port : 0}});
+                         Evidence{.subject = {.port = target.settings->gossip ? target.settings->gossip->port : 0},
+                                  .answer = {.kind = failureName(outcome.failure)}});
             break;
         }
         case GossipFact::Access::NeedsKey:
-            findings.add(Severity::Info, Code::GossipEncrypted, {target.id}, QJsonObject{{u"key"_s, u"none"_s}});
+            findings.add(Severity::Info, Code::GossipEncrypted, {target.id}, Evidence{.details = {{"key", u"none"_s}}});
             break;
         case GossipFact::Access::KeyRefused:
-            findings.add(Severity::Warning, Code::GossipEncrypted, {target.id}, QJsonObject{{u"key"_s, u"refused"_s}});
+            findings.add(Severity::Warning, Code::GossipEncrypted, {target.id},
+                         Evidence{.details = {{"key", u"refused"_s}}});
             break;
         case GossipFact::Access::Read:
         case GossipFact::Access::NotEncrypted: // an unexpected answer: see ruleAnswers()
@@ -65,14 +66,14 @@ static void ruleGossipStates(const RuleInput &input, Findings &findings)
 {
     for (const auto &[held, by] : holdersOf(input)) {
         const auto &[node, state] = held;
-        QJsonObject evidence{{u"by"_s, namesOf(input, by)}};
+        Evidence evidence{.links = {.reportedBy = namesOf(input, by)}};
         // An answer from before its peers lost sight of it says nothing.
         const TargetInput &target = input.target(node);
         const bool hasAnswered = std::all_of(by.begin(), by.end(), [&](TargetId viewer) {
             return target.facts->reachability.lastAnswer >= input.target(viewer).gossip->at;
         });
         if (target.isLive() && hasAnswered)
-            evidence.insert(u"answers"_s, true);
+            evidence.details.set({"answers", true});
         findings.add(state == gossip::MemberState::Dead ? Code::GossipDead : Code::GossipSuspect, {node}, evidence);
     }
 }

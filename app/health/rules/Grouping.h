@@ -3,8 +3,8 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
+#include "health/state/Evidence.h"
 
-#include <QJsonObject>
 #include <functional>
 #include <map>
 #include <span>
@@ -21,8 +21,9 @@ struct Grouping
     /// Leaves out the nodes whose value is empty.
     static Grouping of(std::span<const TargetId> nodes, const std::function<QString(TargetId)> &valueOf);
     bool differs() const { return groups.size() > 1; }
-    /// `{ "key": { value: [names] }, "majority": value or null }`.
-    QJsonObject evidence(const ClusterFile &file, const QString &key) const;
+    Evidence::Compared::Groups names(const ClusterFile &file) const;
+    Evidence asVersions(const ClusterFile &file) const;
+    Evidence asHashes(const ClusterFile &file) const;
 };
 
 } // namespace rollcall

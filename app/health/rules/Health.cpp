@@ -251,9 +251,8 @@ static void ruleHangingComponent(const RuleInput &input, Findings &findings)
         isNamed = true;
         const auto timeout = input.target(nodes.front()).settings->timeout;
         findings.add(Code::ComponentFailed, std::move(nodes),
-                     QJsonObject{{u"component"_s, name},
-                                 {u"kind"_s, u"timeout"_s},
-                                 {u"timeoutMs"_s, static_cast<qint64>(timeout.count())}},
+                     Evidence{.subject = {.component = name},
+                              .answer = {.kind = u"timeout"_s, .timeoutMs = static_cast<qint64>(timeout.count())}},
                      name + u" hangs"_s);
         findings.proposed.back().finding.certainty = Finding::Certainty::Confirmed;
     }
@@ -301,15 +300,15 @@ static void ruleComponents(const RuleInput &input, Findings &findings)
     }
     for (const auto &[key, failure] : failures) {
         const auto &[product, name, instance] = key;
-        QJsonObject evidence{{u"component"_s, name}};
+        Evidence evidence{.subject = {.component = name}};
         if (!instance.isEmpty())
-            evidence.insert(u"instance"_s, instance);
+            evidence.subject.instance = instance;
         if (!failure.message.isEmpty())
-            evidence.insert(u"message"_s, failure.message);
+            evidence.said.message = failure.message;
         if (failure.isSymptom)
-            evidence.insert(u"symptom"_s, true);
+            evidence.answer.isSymptom = true;
         findings.add(failure.isOptional ? Severity::Warning : Severity::Critical, Code::ComponentFailed, failure.nodes,
-                     evidence, name + u'\n' + instance);
+                     evidence);
     }
 }
 
@@ -323,12 +322,12 @@ static void ruleUnhealthy(const RuleInput &input, Findings &findings)
         if (isOverThreshold(target, input.rules())) {
             const auto goroutines = goroutinesOf(*target.facts);
             const auto threshold = goroutineThresholdOf(*target.facts, input.rules());
-            QJsonObject evidence;
+            Evidence evidence;
             if (goroutines)
-                evidence.insert(u"goroutines"_s, *goroutines);
+                evidence.figures.goroutines = *goroutines;
             // The node may use its own, unknown threshold, so only a threshold that is exceeded is named.
             if (threshold && goroutines && *goroutines > *threshold)
-                evidence.insert(u"threshold"_s, *threshold);
+                evidence.details.set({"threshold", *threshold});
             findings.add(Code::NodeGoroutinesOverThreshold, {target.id}, evidence);
             continue;
         }
@@ -341,17 +340,17 @@ static void ruleUnhealthy(const RuleInput &input, Findings &findings)
             continue; // covered by rulePhase()
         if (isStarting(target, input.now)) {
             const auto grace = static_cast<qint64>(target.settings->startupGrace.count());
-            findings.add(Code::NodeStarting, {target.id}, QJsonObject{{u"startupGraceMs"_s, grace}});
+            findings.add(Code::NodeStarting, {target.id}, Evidence{.details = {{"startupGraceMs", grace}}});
             continue;
         }
-        QJsonObject evidence;
+        Evidence evidence;
         if (const int status = serverError ? serverError->status : genericErrorOf(target))
-            evidence.insert(u"status"_s, status);
+            evidence.answer.status = status;
         if (health && !health->message.isEmpty())
-            evidence.insert(u"message"_s, fit(health->message));
+            evidence.said.message = fit(health->message);
         else if (serverError && serverError->detail.contains(u' ') &&
                  serverError->detail != u"HTTP %1"_s.arg(serverError->status))
-            evidence.insert(u"message"_s, fit(serverError->detail));
+            evidence.said.message = fit(serverError->detail);
         findings.add(Code::NodeUnhealthy, {target.id}, evidence);
     }
 }
@@ -364,21 +363,21 @@ static void rulePhase(const RuleInput &input, Findings &findings)
         const HealthFact *health = healthOf(*target.facts);
         if (!health)
             continue;
-        QJsonObject said;
+        Evidence evidence;
         if (!health->message.isEmpty())
-            said.insert(u"message"_s, fit(health->message));
+            evidence.said.message = fit(health->message);
         switch (health->phase) {
         case HealthFact::Phase::Serving:
             break;
         case HealthFact::Phase::Starting:
-            findings.add(Code::NodeStarting, {target.id}, said);
+            findings.add(Code::NodeStarting, {target.id}, evidence);
             break;
         case HealthFact::Phase::Draining:
             if (!isStuckDraining(target, input.now)) // otherwise reported as unhealthy
-                findings.add(Code::NodeDraining, {target.id}, said);
+                findings.add(Code::NodeDraining, {target.id}, evidence);
             break;
         case HealthFact::Phase::Maintenance:
-            findings.add(Code::NodeMaintenance, {target.id}, said);
+            findings.add(Code::NodeMaintenance, {target.id}, evidence);
             break;
         }
     }

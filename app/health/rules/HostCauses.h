@@ -6,7 +6,7 @@
 
 namespace rollcall {
 
-/// Adds `hostCause` to a node that is down, and holds the causes from logs against what the node does now.
+/// Adds Evidence::host to a node that is down, and holds the causes from logs against what the node does now.
 void addHostCauses(const RuleInput &input, Findings &findings);
 
 } // namespace rollcall

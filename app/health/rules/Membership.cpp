@@ -36,10 +36,10 @@ public:
     {
         return rollcall::isEvidence(of(viewer), m_input.target(node));
     }
-    QJsonObject marked(QJsonObject evidence) const
+    Evidence marked(Evidence evidence) const
     {
         if (m_source == BeliefSource::Gossip)
-            evidence.insert(u"source"_s, u"gossip"_s);
+            evidence.details.set({"source", u"gossip"_s});
         return evidence;
     }
 
@@ -98,18 +98,16 @@ QString kindOf(const BeliefShape &shape)
     return isSeen ? u"blind"_s : sees ? u"unseen"_s : u"loner"_s;
 }
 
-QJsonArray linksOf(const RuleInput &input, const std::vector<MissingLink> &links)
+QList<Evidence::Links::Link> linksOf(const RuleInput &input, const std::vector<MissingLink> &links)
 {
-    QJsonArray result;
-    for (const MissingLink &link : links.size() > MostLinks ? std::span(links).first(MostLinks) : std::span(links)) {
-        result.append(QJsonObject{{u"from"_s, input.target(link.from).settings->name},
-                                  {u"to"_s, input.target(link.to).settings->name}});
-    }
+    QList<Evidence::Links::Link> result;
+    for (const MissingLink &link : std::span(links).first(std::min(links.size(), MostLinks)))
+        result.append({input.target(link.from).settings->name, input.target(link.to).settings->name});
     return result;
 }
 
 /// Groups the nodes by identical list, for nodes that see each other but list different strangers.
-QJsonArray sameViews(const RuleInput &input, const Lists &lists)
+QList<QStringList> sameViews(const RuleInput &input, const Lists &lists)
 {
     std::map<std::pair<std::vector<TargetId>, QStringList>, std::vector<TargetId>> byView;
     for (const TargetId id : lists.viewers())
@@ -119,7 +117,7 @@ QJsonArray sameViews(const RuleInput &input, const Lists &lists)
     for (auto &[view, members] : byView)
         groups.push_back(std::move(members));
     std::sort(groups.begin(), groups.end());
-    QJsonArray result;
+    QList<QStringList> result;
     for (const auto &group : groups)
         result.append(namesOf(input, group));
     return result;
@@ -230,7 +228,7 @@ static void ruleMissing(const RuleInput &input, Findings &findings)
             }
             if (by.empty())
                 continue;
-            const QJsonObject evidence{{u"by"_s, namesOf(input, by)}, {u"listedBy"_s, namesOf(input, listedBy)}};
+            const Evidence evidence{.links = {.reportedBy = namesOf(input, by), .listedBy = namesOf(input, listedBy)}};
             findings.addToConfirm(Code::NodeMissingFromCluster, {id}, lists.marked(evidence), by, lists.source());
         }
     };
@@ -256,8 +254,8 @@ static void ruleAlone(const RuleInput &input, Findings &findings)
             }
             if (others.empty())
                 continue;
-            const QJsonObject evidence{{u"lists"_s, view.size == 0 ? u"nobody"_s : u"itself"_s},
-                                       {u"others"_s, namesOf(input, others)}};
+            const Evidence evidence{
+                .details = {{"lists", view.size == 0 ? u"nobody"_s : u"itself"_s}, {"others", namesOf(input, others)}}};
             others.push_back(id);
             findings.addToConfirm(Code::ClusterAlone, {id}, lists.marked(evidence), others, lists.source());
         }
@@ -279,15 +277,15 @@ static void ruleSplit(const RuleInput &input, Findings &findings)
                 continue;
             const BeliefShape shape =
                 shapeOf(viewers, [&lists](TargetId from, TargetId to) { return lists.of(from).mayList(to); });
-            QJsonArray islands;
+            QList<QStringList> islands;
             for (const auto &island : shape.islands)
                 islands.append(namesOf(input, island));
-            QJsonObject evidence{{u"shape"_s, kindOf(shape)},
-                                 {u"islands"_s, islands},
-                                 {u"missing"_s, linksOf(input, shape.missing)},
-                                 {u"oneWay"_s, linksOf(input, shape.oneWay)}};
+            Evidence evidence{.links = {.islands = islands,
+                                        .missing = linksOf(input, shape.missing),
+                                        .oneWay = linksOf(input, shape.oneWay)},
+                              .details = {{"shape", kindOf(shape)}}};
             if (shape.isWhole())
-                evidence.insert(u"views"_s, sameViews(input, lists));
+                evidence.links.views = sameViews(input, lists);
             findings.addToConfirm(Code::ClusterSplit, viewers, lists.marked(evidence), viewers, source,
                                   input.target(viewers.front()).settings->product);
         }
@@ -313,7 +311,8 @@ static void ruleAnonymous(const RuleInput &input, Findings &findings)
         }
         if (example)
             findings.add(Code::ClusterAnonymous, {},
-                         QJsonObject{{u"member"_s, memberEvidence(*example)}, {u"by"_s, namesOf(input, by)}},
+                         Evidence{.links = {.reportedBy = namesOf(input, by)},
+                                  .details = {{"member", memberEvidence(*example)}}},
                          input.target(by.front()).settings->product);
     }
 }
@@ -350,9 +349,9 @@ static void ruleStrangers(const RuleInput &input, Findings &findings)
     }
     noteGossipStrangers(input, strangers, gossipStrangers);
     const auto unaskedEvidence = [&input](const Seen &seen) {
-        return QJsonObject{{u"member"_s, memberEvidence(*seen.member)},
-                           {u"by"_s, namesOf(input, seen.by)},
-                           {u"empty"_s, QJsonArray::fromStringList(QStringList(seen.empty.begin(), seen.empty.end()))}};
+        return Evidence{.links = {.reportedBy = namesOf(input, seen.by)},
+                        .details = {{"member", memberEvidence(*seen.member)},
+                                    {"empty", QStringList(seen.empty.begin(), seen.empty.end())}}};
     };
     for (const auto &[node, seen] : unasked)
         findings.add(Code::NodeUnasked, {node}, unaskedEvidence(seen));
@@ -362,13 +361,14 @@ static void ruleStrangers(const RuleInput &input, Findings &findings)
         return;
     for (const auto &[key, seen] : strangers) {
         findings.add(Code::NodeUnexpected, {},
-                     QJsonObject{{u"member"_s, memberEvidence(*seen.member)}, {u"by"_s, namesOf(input, seen.by)}}, key);
+                     Evidence{.links = {.reportedBy = namesOf(input, seen.by)},
+                              .details = {{"member", memberEvidence(*seen.member)}}},
+                     key);
     }
     for (const auto &[key, seen] : gossipStrangers) {
         findings.add(Code::NodeUnexpected, {},
-                     QJsonObject{{u"member"_s, memberEvidence(seen.member)},
-                                 {u"by"_s, namesOf(input, seen.by)},
-                                 {u"source"_s, u"gossip"_s}},
+                     Evidence{.links = {.reportedBy = namesOf(input, seen.by)},
+                              .details = {{"member", memberEvidence(seen.member)}, {"source", u"gossip"_s}}},
                      key);
     }
 }

@@ -26,13 +26,14 @@ static void ruleOverload(const RuleInput &input, Findings &findings)
             continue;
         // Now a check that takes too long proves nothing about the database or the file store.
         std::erase_if(findings.proposed, [](const ProposedFinding &each) {
-            return each.finding.code == Code::ComponentFailed && each.finding.evidence.contains(u"timeoutMs");
+            return each.finding.code == Code::ComponentFailed && each.finding.evidence->answer.timeoutMs;
         });
         const UserRequests &requests = worst->requests();
         findings.add(Code::ClusterOverloaded, nodes,
-                     {{u"name"_s, fit(requests.endpoint)},
-                      {u"ratio"_s, rounded(worst->factor(), 1)},
-                      {u"ms"_s, rounded(1000 * requests.seconds / requests.count, 1)}});
+                     Evidence{.subject = {.name = fit(requests.endpoint)},
+                              .figures = {.ms = rounded(1000 * requests.seconds / requests.count, 1)},
+                              .details = {{"ratio", rounded(worst->factor(), 1), Details::Figure}}},
+                     input.target(nodes.front()).settings->product);
     }
 }
 

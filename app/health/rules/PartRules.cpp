@@ -56,13 +56,12 @@ void judgeUses(const PartKind &part, const std::vector<TargetId> &peers, LiveNod
             const PartUse use = node->parts[part.id];
             return use.workedAt > since - round && use.failedAt < *use.workedAt && !failedTestOf(part, *node);
         });
-    QJsonObject evidence{{u"component"_s, part.id},
-                         {u"part"_s, part.kind},
-                         {u"driver"_s, part.id},
-                         {u"failed"_s, failures},
-                         {u"shared"_s, isShared}};
+    Evidence evidence{.subject = {.component = part.id},
+                      .part = {.kind = part.kind, .driver = part.id},
+                      .figures = {.failed = failures},
+                      .isShared = isShared};
     if (test)
-        evidence.insert(u"message"_s, fit(test->message));
+        evidence.said.message = fit(test->message);
     findings.add(!part.isBackground && failures >= FailuresInARow ? Severity::Critical : Severity::Warning,
                  Code::ComponentFailed, failing, evidence, part.id);
 }
@@ -125,7 +124,7 @@ void ruleSlowFiles(const RuleInput &input, Findings &findings)
     if (nodes.empty())
         return;
     findings.add(Severity::Warning, Code::ComponentFailed, nodes,
-                 {{u"component"_s, files.kind}, {u"reason"_s, u"slow"_s}}, u"slow files"_s);
+                 Evidence{.subject = {.component = files.kind}, .said = {.reason = u"slow"_s}}, u"slow files"_s);
     findings.proposed.back().finding.certainty = certainty;
 }
 
@@ -142,7 +141,7 @@ void addPartFacts(const RuleInput &input, Findings &findings)
     std::map<std::pair<Code, QString>, std::set<TargetId>> witnesses;
     std::vector<std::pair<Finding *, const PartKind *>> concerned;
     const auto keyOf = [](const Finding &each) {
-        return std::pair(each.code, QString(subjectOf(each) + each.evidence[u"known"].toString()));
+        return std::pair(each.code, QString(each.evidence->subject.text() + *each.evidence->logged.known));
     };
     for (ProposedFinding &each : findings.proposed) {
         if (const PartSubject subject = PartSubject::of(each.finding);
@@ -164,7 +163,7 @@ void addPartFacts(const RuleInput &input, Findings &findings)
         const std::set<TargetId> &failing = witnesses[keyOf(*finding)];
         if (failing.size() > 1 && finding->targets.size() < servingNodeCount(*input.file) &&
             std::ranges::all_of(users, [&failing](TargetId id) { return failing.contains(id); }))
-            finding->evidence.insert(u"shared", true);
+            finding->evidence.edit().isShared = true;
         const ConfigFact *config =
             current(node.facts->config) ? current(node.facts->config) : newestSettings(factsOfNodes(input, users));
         for (const PartKind &driver : partKinds()) {
@@ -172,10 +171,11 @@ void addPartFacts(const RuleInput &input, Findings &findings)
                 PartSubject{part}.isSamePart({&driver}) ? driver.settingsIn(config) : QJsonObject();
             if (keys.isEmpty())
                 continue;
-            finding->evidence.insert(u"driver", driver.id);
-            finding->evidence.insert(u"partSetting", keys[u"address"]);
+            finding->evidence.edit().part.driver = driver.id;
+            if (const QJsonValue setting = keys[u"address"]; setting.isString())
+                finding->evidence.edit().part.setting = setting.toString();
             if (const QString address = driver.addressIn(config); !address.isEmpty())
-                finding->evidence.insert(u"partAddress", address);
+                finding->evidence.edit().part.address = address;
         }
     }
 }

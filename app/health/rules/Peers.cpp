@@ -169,10 +169,10 @@ static void ruleClock(const RuleInput &input, Findings &findings)
         if (date.year() <= OldestClock)
             dates.insert(name, date.toString(Qt::ISODate));
     }
-    QJsonObject evidence{{u"offsetsMs"_s, byNode},
-                         {u"limitMs"_s, static_cast<qint64>(input.rules().clockSkew.count())}};
+    Evidence evidence{.details = {{"offsetsMs", byNode, Details::Figure},
+                                  {"limitMs", static_cast<qint64>(input.rules().clockSkew.count())}}};
     if (!dates.isEmpty())
-        evidence.insert(u"dates"_s, dates);
+        evidence.details.set({"dates", dates});
     findings.add(Code::ClockSkew, skewed, evidence);
 }
 
@@ -294,9 +294,9 @@ static void ruleErrors(const RuleInput &input, Findings &findings)
             if (!isAbove || counts.at(figure.node).errors < FewestFailures)
                 continue;
             findings.add(Code::ErrorsAbovePeers, {figure.node},
-                         QJsonObject{{u"ratio"_s, rounded(figure.value, 0.0001)},
-                                     {u"median"_s, rounded(others, 0.0001)},
-                                     {u"factor"_s, input.rules().errorFactor}});
+                         Evidence{.details = {{"ratio", rounded(figure.value, 0.0001), Details::Figure},
+                                              {"median", rounded(others, 0.0001), Details::Figure},
+                                              {"factor", input.rules().errorFactor}}});
         }
     }
 }
@@ -322,29 +322,31 @@ static void ruleGoroutinesAbovePeers(const RuleInput &input, Findings &findings)
             const double explained = areClientsKnown ? 0 : dumpedOfWebSockets(target, counts[i].value);
             if (counts[i].value <= IdleServer || !(compared[i].value - explained > input.rules().peerFactor * others))
                 continue;
-            QJsonObject evidence{{u"goroutines"_s, counts[i].value},
-                                 {u"median"_s, medianOfAll.without(counts[i].value).value_or(0)},
-                                 {u"factor"_s, input.rules().peerFactor}};
+            Evidence evidence{.figures = {.goroutines = counts[i].value},
+                              .details = {{"median", medianOfAll.without(counts[i].value).value_or(0), Details::Figure},
+                                          {"factor", input.rules().peerFactor}}};
             if (areClientsKnown) {
-                evidence.insert(u"withoutClients"_s, compared[i].value);
-                evidence.insert(u"medianWithoutClients"_s, others);
+                evidence.details.set({"withoutClients", compared[i].value, Details::Figure});
+                evidence.details.set({"medianWithoutClients", others, Details::Figure});
             }
             if (const auto rise = target.climb ? std::nullopt : recentRiseOf(*target.facts))
-                evidence.insert(u"perMinute"_s, rounded(*rise, 1));
+                evidence.figures.perMinute = rounded(*rise, 1);
             findings.add(Code::GoroutinesAbovePeers, {counts[i].node}, evidence);
         }
     }
 }
 
 /// The time until the threshold or the end of the memory, whichever comes first, or else until the count doubles.
-static QJsonObject forecastOf(const RuleInput &input, const TargetInput &target)
+static Evidence::Figures forecastOf(const RuleInput &input, const TargetInput &target)
 {
     const auto inSeconds = [](Milliseconds time) { return rounded(static_cast<double>(time.count()) / 1000, 1); };
-    // Null instead of absent, so that isSameToPeople() sees no change when the latest time comes and goes.
-    const auto range = [](const QString &key, double expected, double earliest, double latest) {
-        return QJsonObject{{key, expected},
-                           {u"earliestSeconds"_s, earliest},
-                           {u"latestSeconds"_s, latest > 0 ? latest : QJsonValue()}};
+    // The latest time is always stated, so that isSameToPeople() sees no change when it comes and goes.
+    using Figures = Evidence::Figures;
+    const auto range = [](Stated<double> Figures::*kind, double expected, double earliest, double latest) {
+        Figures figures{.earliestSeconds = earliest,
+                        .latestSeconds = latest > 0 ? std::optional(latest) : std::nullopt};
+        figures.*kind = expected;
+        return figures;
     };
     const auto threshold = goroutineThresholdOf(*target.facts, input.rules());
     const bool isBelow = threshold && target.facts->trend.back().second < *threshold;
@@ -352,11 +354,11 @@ static QJsonObject forecastOf(const RuleInput &input, const TargetInput &target)
     const MachineFact &machine = target.facts->machine.orEmpty();
     if (machine.memorySeconds > 0 && machine.isRecentAt(input.utc) &&
         (!toThreshold || machine.memorySeconds < inSeconds(toThreshold->expected)))
-        return range(u"memorySeconds"_s, machine.memorySeconds, machine.earliestSeconds, machine.latestSeconds);
+        return range(&Figures::memorySeconds, machine.memorySeconds, machine.earliestSeconds, machine.latestSeconds);
     const auto crossing = isBelow ? toThreshold : crossingOf(*target.climb, 2 * target.climb->level);
     if (!crossing)
         return {};
-    return range(isBelow ? u"timeToThreshold"_s : u"doublingSeconds"_s, inSeconds(crossing->expected),
+    return range(isBelow ? &Figures::timeToThreshold : &Figures::doublingSeconds, inSeconds(crossing->expected),
                  inSeconds(crossing->earliest), crossing->latest.transform(inSeconds).value_or(0));
 }
 
@@ -365,11 +367,12 @@ static void ruleGoroutinesRising(const RuleInput &input, Findings &findings)
     for (const TargetInput &target : input.targets) {
         if (!target.climb || !mayStillLeak(target))
             continue;
-        QJsonObject evidence = forecastOf(input, target);
-        evidence.insert(u"perMinute"_s, rounded(target.climb->perMinute));
-        evidence.insert(u"growthPercent"_s, rounded(target.climb->growth() * 100, 1));
-        evidence.insert(u"windowSeconds"_s, rounded(static_cast<double>(target.climb->window.count()) / 1000, 1));
-        evidence.insert(u"goroutines"_s, target.facts->trend.back().second);
+        Evidence evidence{.figures = forecastOf(input, target)};
+        evidence.figures.perMinute = rounded(target.climb->perMinute);
+        evidence.details.set({"growthPercent", rounded(target.climb->growth() * 100, 1), Details::Figure});
+        evidence.details.set(
+            {"windowSeconds", rounded(static_cast<double>(target.climb->window.count()) / 1000, 1), Details::Figure});
+        evidence.figures.goroutines = target.facts->trend.back().second;
         findings.add(Code::GoroutinesRising, {target.id}, evidence);
     }
 }
@@ -379,8 +382,9 @@ static void ruleDiskFilling(const RuleInput &input, Findings &findings)
     for (const TargetInput &target : input.targets) {
         if (const MachineFact &machine = target.facts->machine.orEmpty();
             machine.diskSeconds > 0 && machine.isRecentAt(input.utc))
-            findings.add(Code::NodeDiskFilling, {target.id},
-                         QJsonObject{{u"path"_s, machine.disk}, {u"fullSeconds"_s, machine.diskSeconds}});
+            findings.add(
+                Code::NodeDiskFilling, {target.id},
+                Evidence{.details = {{"path", machine.disk}, {"fullSeconds", machine.diskSeconds, Details::Figure}}});
     }
 }
 

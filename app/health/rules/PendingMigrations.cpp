@@ -23,7 +23,7 @@ void markPendingMigrations(const RuleInput &input, Findings &findings)
     };
     for (ProposedFinding &each : findings.proposed) {
         if (std::ranges::any_of(each.finding.targets, isAtRisk))
-            each.finding.evidence.insert(PendingMigrationKey, product);
+            each.finding.evidence.edit().pendingMigration = product;
     }
 }
 

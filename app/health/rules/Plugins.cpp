@@ -120,29 +120,25 @@ public:
         ++m_count;
     }
     bool differs() const { return m_groups.size() > 1; }
-    QJsonValue majority() const
+    std::optional<QString> majority() const
     {
         for (const auto &[value, hosts] : m_groups) {
             if (hosts.size() * 2 > m_count)
                 return value;
         }
-        return QJsonValue::Null;
+        return std::nullopt;
     }
-    QJsonObject names() const
+    Evidence::Compared::Groups names() const
     {
-        QJsonObject result;
-        for (const auto &[value, hosts] : m_groups) {
-            QJsonArray list;
-            for (const Host *host : hosts)
-                list.append(host->name);
-            result.insert(value, list);
-        }
+        Evidence::Compared::Groups result;
+        for (const auto &[value, hosts] : m_groups)
+            std::ranges::transform(hosts, std::back_inserter(result[value]), &Host::name);
         return result;
     }
     /// Adds the nodes that deviate; without a majority, all.
     void addOddOnes(std::set<TargetId> &nodes) const
     {
-        const QString common = majority().toString();
+        const QString common = majority().value_or(QString());
         for (const auto &[value, hosts] : m_groups) {
             for (const Host *host : hosts) {
                 if (value != common && host->node.isValid())
@@ -177,24 +173,22 @@ void compare(const QString &id, const std::vector<Host> &hosts, Findings &findin
     }
     if (!presence.differs() && !versions.differs() && !states.differs())
         return;
-    QJsonObject evidence = presence.differs() ? presence.names() : QJsonObject();
-    evidence.insert(u"plugin"_s, fit(id));
+    Evidence evidence{.subject = {.plugin = fit(id)}};
+    if (presence.differs())
+        evidence.compared = {.installed = presence.names()[u"installed"_s], .missing = presence.names()[u"missing"_s]};
     if (versions.differs())
-        evidence.insert(u"versions"_s, versions.names());
+        evidence.compared.versions = versions.names();
     if (states.differs())
-        evidence.insert(u"states"_s, states.names());
+        evidence.compared.states = states.names();
     if (hosts.front().node.isValid())
-        evidence.insert(u"majority"_s, (versions.differs() ? versions
-                                        : states.differs() ? states
-                                                           : presence)
-                                           .majority());
+        evidence.compared.majority = (versions.differs() ? versions : states.differs() ? states : presence).majority();
     if (!presence.differs() && !versions.differs() &&
         std::ranges::any_of(hosts, [&id](const Host &host) { return hasFailed(pluginOn(host, id)); }))
-        evidence.insert(u"byFailure"_s, true);
+        evidence.compared.isByFailure = true;
     std::set<TargetId> named;
     for (const Spread *spread : {&presence, &versions, &states})
         spread->addOddOnes(named);
-    findings.add(Code::PluginMismatch, {named.begin(), named.end()}, evidence, id);
+    findings.add(Code::PluginMismatch, {named.begin(), named.end()}, evidence);
 }
 
 void reportFailure(const QString &id, const std::vector<Host> &hosts, Findings &findings)
@@ -212,10 +206,10 @@ void reportFailure(const QString &id, const std::vector<Host> &hosts, Findings &
     }
     if (!example)
         return;
-    QJsonObject evidence{{u"plugin"_s, fit(id)}, {u"state"_s, example->state}};
+    Evidence evidence{.subject = {.plugin = fit(id)}, .details = {{"state", example->state}}};
     if (!example->error.isEmpty())
-        evidence.insert(u"error"_s, fit(example->error));
-    findings.add(Code::PluginFailed, std::move(nodes), evidence, id);
+        evidence.said.error = fit(example->error);
+    findings.add(Code::PluginFailed, std::move(nodes), evidence);
 }
 
 } // namespace

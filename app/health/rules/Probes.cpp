@@ -27,12 +27,6 @@ static bool isOnlyOneTried(const RuleInput &input, const TargetInput &node, cons
     return hasOthers;
 }
 
-/// In older recordings, the canary asks for it.
-static bool isPage(const QString &probe)
-{
-    return probe == u"page" || probe == u"canary.page";
-}
-
 /// Null if it was not checked.
 static const ExpectationFact *pageOf(const TargetInput &target)
 {
@@ -41,7 +35,7 @@ static const ExpectationFact *pageOf(const TargetInput &target)
 }
 
 /// Adds what a failing page means for users. False if it means nothing of its own.
-static bool describePage(const RuleInput &input, const TargetInput &target, QJsonObject &evidence)
+static bool describePage(const RuleInput &input, const TargetInput &target, Evidence &evidence)
 {
     int loading = 0, failing = 0;
     bool loadsAtProxy = false;
@@ -57,11 +51,11 @@ static bool describePage(const RuleInput &input, const TargetInput &target, QJso
     if (target.settings->isProxy ? failing > 0 || !isUrlWell(*target.facts) : loadsAtProxy && loading == 0)
         return false;
     // Some proxies hide the login page on purpose.
-    if (target.settings->isProxy && evidence.value(u"got") == "HTTP 404"_L1 && !target.facts->hasPageLoaded)
+    if (target.settings->isProxy && evidence.said.got == "HTTP 404"_L1 && !target.facts->hasPageLoaded)
         return false;
-    evidence.insert(u"activity"_s, u"webapp"_s);
-    evidence.insert(u"symptom"_s, true);
-    evidence.insert(u"most"_s, target.settings->isProxy || loading == 0);
+    evidence.subject.activity = u"webapp"_s;
+    evidence.answer.isSymptom = true;
+    evidence.users.doMostFail = target.settings->isProxy || loading == 0;
     return true;
 }
 
@@ -72,26 +66,26 @@ static void ruleExpectations(const RuleInput &input, Findings &findings)
             const ExpectationFact &fact = known.value;
             if (!known.isCurrent || fact.level == ExpectationFact::Level::Holds)
                 continue;
-            QJsonObject evidence{{u"probe"_s, fit(fact.name)}, {u"got"_s, fit(fact.got)}};
+            Evidence evidence{.subject = {.probe = fit(fact.name)}, .said = {.got = fit(fact.got)}};
             if (!fact.expected.isEmpty())
-                evidence.insert(u"expected"_s, fit(fact.expected));
+                evidence.details.set({"expected", fit(fact.expected)});
             if (fact.value)
-                evidence.insert(u"value"_s, *fact.value);
+                evidence.details.set({"value", *fact.value, Details::Figure});
             if (const QString part = partOfProbe(*input.file, fact.name); !part.isEmpty())
-                evidence.insert(u"part"_s, part);
+                evidence.part.kind = part;
             else if (probe.startsWith(u"canary.") || (!fact.isOfCluster && fact.got.startsWith(u"HTTP 5")))
-                evidence.insert(u"symptom"_s, true);
-            if (probe.startsWith(u"canary.") && !isPage(probe))
-                evidence.insert(u"canary"_s, true);
-            if (isPage(probe) && !describePage(input, target, evidence))
+                evidence.answer.isSymptom = true;
+            const bool isPage = fact.name == u"page" && !probe.startsWith(u"probe:"); // a user's may have that name
+            if (probe.startsWith(u"canary.") && !isPage)
+                evidence.details.set({"canary", true});
+            if (isPage && !describePage(input, target, evidence))
                 continue;
             if (probe == u"canary.post" && isOnlyOneTried(input, target, probe))
-                evidence.insert(u"othersUntried"_s, true);
+                evidence.answer.areOthersUntried = true;
             const bool isWarning = fact.level == ExpectationFact::Level::Warning;
             const std::vector<TargetId> targets =
                 fact.isOfCluster ? std::vector<TargetId>{} : std::vector<TargetId>{target.id};
-            findings.add(isWarning ? Severity::Warning : Severity::Critical, Code::ProbeFailed, targets, evidence,
-                         fact.name);
+            findings.add(isWarning ? Severity::Warning : Severity::Critical, Code::ProbeFailed, targets, evidence);
         }
     }
 }

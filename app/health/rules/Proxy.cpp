@@ -101,7 +101,7 @@ std::vector<TargetId> hangingNodes(const RuleInput &input)
 }
 
 /// The last answer to the proxy's own url, if it is an error that no node made.
-std::optional<QJsonObject> errorOfUrl(const TargetInput &proxy)
+std::optional<Evidence> errorOfUrl(const TargetInput &proxy)
 {
     for (const auto &[probe, outcome] : proxy.facts->outcomes) {
         // A 5xx from a node itself (it reports itself unhealthy) carries the node's identity.
@@ -111,7 +111,7 @@ std::optional<QJsonObject> errorOfUrl(const TargetInput &proxy)
             continue;
         const auto spec = proxy.facts->specs.find(probe);
         if (spec != proxy.facts->specs.end() && spec->second->isPrimary)
-            return QJsonObject{{u"status"_s, outcome.status}, {u"endpoint"_s, spec->second->endpoint}};
+            return Evidence{.answer = {.status = outcome.status, .endpoint = spec->second->endpoint}};
     }
     return std::nullopt;
 }
@@ -137,23 +137,21 @@ static void ruleProxyError(const RuleInput &input, Findings &findings)
     const bool isDown = proxy.facts->reachability.kind == Reachability::Kind::Down;
     if (!proxy.isLive() && !(isDown && doesProxyAnswerSome(input)))
         return;
-    std::optional<QJsonObject> evidence = proxy.isLive() ? errorOfUrl(proxy) : std::nullopt;
+    std::optional<Evidence> evidence = proxy.isLive() ? errorOfUrl(proxy) : std::nullopt;
     const Failures failures = failuresOf(input);
     const Share &share = failures.share;
     const std::vector<TargetId> hanging = failures.silences > 0 ? hangingNodes(input) : std::vector<TargetId>{};
     // One failure may be an accident, unless there is a node that explains it.
     const bool isProven = share.bad >= 2 || !hanging.empty();
     if (isProven && share.bad < share.all && !share.isOver()) {
-        evidence = evidence.value_or(QJsonObject{});
-        evidence->insert(u"share"_s, rounded(share.part(), 0.01));
-        evidence->insert(u"connections"_s, share.all);
-        evidence->insert(u"failed"_s, share.bad);
-        if (share.bad + share.wellSince == share.all && share.wellSince > 0 && hanging.empty())
-            evidence->insert(u"ceased"_s, true); // so far, it was one run of failures
+        evidence = evidence.value_or(Evidence());
+        evidence->figures = {.share = rounded(share.part(), 0.01), .failed = share.bad};
+        evidence->details = {{"connections", share.all, Details::Figure}};
+        evidence->answer.hasCeased = share.bad + share.wellSince == share.all && share.wellSince > 0 && hanging.empty();
         if (failures.status > 0)
-            evidence->insert(u"status"_s, failures.status);
+            evidence->answer.status = failures.status;
         if (!hanging.empty())
-            evidence->insert(u"hanging"_s, namesOf(input, hanging));
+            evidence->proxy.hanging = namesOf(input, hanging);
     }
     if (!evidence)
         return;
@@ -229,9 +227,11 @@ static void ruleProxyStranger(const RuleInput &input, Findings &findings)
         members.areKnown ? share.bad >= 2 : share.bad == connections && share.bad >= connectionsToJudge(nodes);
     if (!isProven)
         return;
-    QJsonObject evidence{{u"version"_s, fit(version)}, {u"connections"_s, share.all}, {u"strange"_s, share.bad}};
+    Evidence evidence{
+        .version = fit(version),
+        .details = {{"connections", share.all, Details::Figure}, {"strange", share.bad, Details::Figure}}};
     if (share.bad < share.all)
-        evidence.insert(u"share"_s, rounded(share.part(), 0.01));
+        evidence.figures.share = rounded(share.part(), 0.01);
     findings.add(Code::ProxyStranger, {proxy}, std::move(evidence));
 }
 
@@ -244,9 +244,9 @@ static void ruleProxySettings(const RuleInput &input, Findings &findings)
     const NetFailure failure = proxy.facts->reachability.failure;
     const bool isAway = !proxy.isLive() && (failure == NetFailure::Refused || failure == NetFailure::NameNotFound ||
                                             failure == NetFailure::NoRoute);
-    for (const auto each : proxy.facts->proxy.orEmpty().faults) {
-        if (const QJsonObject fault = each.toObject(); !isAway || !fault.contains(u"explains"))
-            findings.add(Code::ProxyMisconfigured, {proxy.id}, fault, subjectOf(fault));
+    for (const EvidencePtr &fault : proxy.facts->proxy.orEmpty().faults) {
+        if (!isAway || !fault->proxy.explains)
+            findings.add(Code::ProxyMisconfigured, {proxy.id}, fault);
     }
 }
 

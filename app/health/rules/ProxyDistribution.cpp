@@ -50,7 +50,7 @@ TargetId onlyNodeOf(const std::vector<Miss> &misses)
 
 void say(const RuleInput &input, const Said &said, Findings &findings)
 {
-    QJsonArray over;
+    QStringList over;
     QJsonObject connections;
     QJsonObject shares;
     for (const Miss &miss : said.misses) {
@@ -61,9 +61,10 @@ void say(const RuleInput &input, const Said &said, Findings &findings)
         connections.insert(nameOf(miss.over), miss.tally.known);
         shares.insert(nameOf(miss.over), share);
     }
-    QJsonObject evidence{{u"over"_s, over}, {u"connections"_s, connections}, {u"shares"_s, shares}};
+    Evidence evidence{.proxy = {.missedOver = over},
+                      .details = {{"connections", connections, Details::Figure}, {"shares", shares, Details::Figure}}};
     if (said.only.isValid())
-        evidence.insert(u"only"_s, input.target(said.only).settings->name);
+        evidence.details.set({"only", input.target(said.only).settings->name});
     std::vector<TargetId> targets = said.nodes;
     targets.push_back(input.file->proxyId());
     findings.add(Code::ProxyNodeNotReached, std::move(targets), std::move(evidence));
@@ -113,7 +114,7 @@ static void ruleNodeNotReached(const RuleInput &input, Findings &findings)
                 continue;
             isAnyLeftOut = true;
             findings.add(Code::ProxyNodeNotReached, {node, input.file->proxyId()},
-                         {{u"proxyStatus"_s, fit(balancerStatus(rows.front()))}});
+                         Evidence{.details = {{"proxyStatus", fit(balancerStatus(rows.front()))}}});
         }
         if (areAllListed || isAnyLeftOut)
             return;

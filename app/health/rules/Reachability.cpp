@@ -153,21 +153,16 @@ QStringList otherAnswers(const RuleInput &input, const TargetInput &target)
     return endpoints;
 }
 
-QString iso(const QDateTime &time)
-{
-    return time.toUTC().toString(Qt::ISODateWithMs);
-}
-
 /// Adds the reason, its subject and its date: the arguments of the sentence.
-void addReason(const TlsFault &fault, QJsonObject &evidence)
+void addReason(const TlsFault &fault, Evidence &evidence)
 {
-    if (fault.isNone()) // recordings by older versions have no reason
+    if (fault.isNone())
         return;
-    evidence.insert(u"reason"_s, tlsReasonName(fault.reason));
+    evidence.said.reason = tlsReasonName(fault.reason);
     if (!fault.about.isEmpty())
-        evidence.insert(u"about"_s, fit(fault.about));
+        evidence.details.set({"about", fit(fault.about)});
     if (fault.at.isValid())
-        evidence.insert(u"at"_s, iso(fault.at));
+        evidence.at = fault.at;
 }
 
 /// A TLS fault of the url, or of other `endpoints`.
@@ -187,20 +182,20 @@ void sayTls(const RuleInput &input, const TargetInput &target, const TlsTrouble 
     const NetFailure failure = trouble.failure;
     // If the handshake failed, the only known certificate is from an earlier connection.
     const PeerCertificate *certificate = failure == NetFailure::TlsFailed ? nullptr : target.facts->certificate.get();
-    QJsonObject evidence;
+    Evidence evidence;
     addReason(trouble.fault, evidence);
     if (!trouble.endpoints.isEmpty())
-        evidence.insert(u"endpoints"_s, QJsonArray::fromStringList(trouble.endpoints));
+        evidence.answer.endpoints = trouble.endpoints;
     if (const int port = trouble.endpoints.value(0).section(u" :"_s, 1).section(u'/', 0, 0).toInt(); port > 0)
-        evidence.insert(u"serverPort"_s, port);
+        evidence.details.set({"serverPort", port});
     if (!trouble.detail.isEmpty())
-        evidence.insert(u"detail"_s, fit(trouble.detail));
+        evidence.said.detail = fit(trouble.detail);
     if (certificate) {
-        evidence.insert(u"subject"_s, fit(certificate->subject));
-        evidence.insert(u"issuer"_s, fit(certificate->issuer));
-        evidence.insert(u"fingerprint"_s, certificate->fingerprint);
+        evidence.details.set({"subject", fit(certificate->subject)});
+        evidence.details.set({"issuer", fit(certificate->issuer)});
+        evidence.details.set({"fingerprint", certificate->fingerprint});
         if (canBePinned(trouble.fault.reason, *certificate, input.utc))
-            evidence.insert(u"pin"_s, certificate->pin);
+            evidence.details.set({"pin", certificate->pin});
     }
     if (failure == NetFailure::TlsName) {
         QJsonArray names;
@@ -208,12 +203,12 @@ void sayTls(const RuleInput &input, const TargetInput &target, const TlsTrouble 
             for (const QString &name : certificate->names)
                 names.append(fit(name));
         }
-        evidence.insert(u"expected"_s, target.settings->url.host());
-        evidence.insert(u"names"_s, names);
+        evidence.details.set({"expected", target.settings->url.host()});
+        evidence.details.set({"names", names});
         findings.add(Code::TlsName, {target.id}, evidence);
     } else if (failure == NetFailure::TlsPinChanged) {
-        evidence.insert(u"oldPin"_s, target.settings->tls.pin);
-        evidence.insert(u"newPin"_s, certificate ? QJsonValue(certificate->pin) : QJsonValue());
+        evidence.details.set({"oldPin", target.settings->tls.pin});
+        evidence.details.set({"newPin", certificate ? QJsonValue(certificate->pin) : QJsonValue()});
         findings.add(Code::TlsPinChanged, {target.id}, evidence);
     } else if (failure != NetFailure::TlsExpired || !trouble.endpoints.isEmpty()) { // else tls.expires covers it
         findings.add(Code::TlsUntrusted, {target.id}, evidence);
@@ -222,18 +217,18 @@ void sayTls(const RuleInput &input, const TargetInput &target, const TlsTrouble 
 
 } // namespace
 
-QJsonObject outageEvidence(const RuleInput &input, const TargetInput &target)
+Evidence outageEvidence(const RuleInput &input, const TargetInput &target)
 {
     const Reachability &reachability = target.facts->reachability;
-    QJsonObject evidence{{u"kind"_s, kindOf(reachability.failure)}, {u"attempts"_s, reachability.attempts}};
+    Evidence evidence{.answer = {.kind = kindOf(reachability.failure)}, .figures = {.attempts = reachability.attempts}};
     switch (reachability.failure) {
     case NetFailure::NoRoute:
-        evidence.insert(u"detail"_s, u"no route to host"_s);
+        evidence.said.detail = u"no route to host"_s;
         break;
     case NetFailure::Timeout:
-        evidence.insert(u"timeoutMs"_s, static_cast<qint64>(target.settings->timeout.count()));
+        evidence.answer.timeoutMs = static_cast<qint64>(target.settings->timeout.count());
         if (profileOf(target.settings->product).sharesThreads && servesUsers(*target.settings))
-            evidence.insert(u"seemsBusy"_s, isAcceptingInSilence(reachability));
+            evidence.answer.seemsBusy = isAcceptingInSilence(reachability);
         break;
     case NetFailure::None:
     case NetFailure::Refused:
@@ -253,9 +248,9 @@ QJsonObject outageEvidence(const RuleInput &input, const TargetInput &target)
         break;
     }
     if (reachability.attempts > 1)
-        evidence.insert(u"retryAfterMs"_s, static_cast<qint64>(target.settings->retryAfter.count()));
+        evidence.details.set({"retryAfterMs", static_cast<qint64>(target.settings->retryAfter.count())});
     if (const QStringList others = otherAnswers(input, target); !others.isEmpty())
-        evidence.insert(u"answersOn"_s, QJsonArray::fromStringList(others));
+        evidence.answer.answersOn = others;
     return evidence;
 }
 
@@ -283,7 +278,7 @@ static void ruleUnreachable(const RuleInput &input, Findings &findings)
 {
     // Targets that go down together usually fail alike, so their evidence is built once and shared.
     const TargetInput *last = nullptr;
-    QJsonObject evidence;
+    EvidencePtr evidence;
     const auto isLike = [&input](const TargetInput &a, const TargetInput &b) {
         return a.facts->reachability.failure == b.facts->reachability.failure &&
                a.facts->reachability.attempts == b.facts->reachability.attempts &&
@@ -381,12 +376,12 @@ static void ruleOwnPath(const RuleInput &input, Findings &findings)
         }
     }
     for (const Trouble &trouble : troubles) {
-        QJsonObject evidence{{u"detail"_s, fit(trouble.detail)}};
+        Evidence evidence{.said = {.detail = fit(trouble.detail)}};
         addReason(trouble.fault, evidence);
         if (!trouble.probes.isEmpty())
-            evidence.insert(u"probes"_s, QJsonArray::fromStringList(trouble.probes));
+            evidence.answer.probes = trouble.probes;
         if (trouble.isUnsent)
-            evidence.insert(u"unsent"_s, true);
+            evidence.answer.isUnsent = true;
         findings.add(Code::SelfPath, trouble.targets, evidence);
         if (!trouble.isSure)
             findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
@@ -400,7 +395,7 @@ static void ruleRepeatedAddress(const RuleInput &input, Findings &findings)
     for (const Node &node : input.file->repeatedNodes)
         names.append(node.name);
     if (!names.isEmpty())
-        findings.add(Code::SelfPath, {}, QJsonObject{{u"repeated"_s, names}}, u"repeated"_s);
+        findings.add(Code::SelfPath, {}, Evidence{.details = {{"repeated", names}}}, u"repeated"_s);
 }
 
 static void ruleCertificateExpires(const RuleInput &input, Findings &findings)
@@ -421,7 +416,7 @@ static void ruleCertificateExpires(const RuleInput &input, Findings &findings)
         // The expired certificate may be another one in the chain.
         const bool isIssuers = wasRefused && reachability.tlsFault.reason == TlsReason::IssuerExpired;
         const QDateTime end = isIssuers ? reachability.tlsFault.at : certificate ? certificate->notAfter : QDateTime();
-        QJsonObject evidence;
+        Evidence evidence;
         bool isCritical = wasRefused;
         bool isNear = wasRefused;
         if (end.isValid()) {
@@ -429,19 +424,19 @@ static void ruleCertificateExpires(const RuleInput &input, Findings &findings)
             isCritical = isCritical || left < input.rules().tlsCritical;
             isNear = isNear || isCritical || left < input.rules().tlsWarning;
             const auto days = std::chrono::floor<std::chrono::duration<qint64, std::ratio<86400>>>(left).count();
-            evidence.insert(u"expiresAt"_s, iso(end));
-            evidence.insert(u"daysLeft"_s, days);
+            evidence.details.set({"expiresAt", end.toUTC().toString(Qt::ISODateWithMs)});
+            evidence.figures.daysLeft = days;
         }
         if (!isNear)
             continue;
         if (wasRefused)
             addReason(reachability.tlsFault, evidence);
-        else if (evidence[u"daysLeft"_s].toInt() < 0)
+        else if (*evidence.figures.daysLeft < 0)
             addReason({TlsReason::Expired, {}, end}, evidence);
         if (wasRefused && !reachability.detail.isEmpty())
-            evidence.insert(u"detail"_s, fit(reachability.detail));
+            evidence.said.detail = fit(reachability.detail);
         if (certificate)
-            evidence.insert(u"subject"_s, fit(certificate->subject));
+            evidence.details.set({"subject", fit(certificate->subject)});
         // A client that checks certificates refused that one before it expired, too.
         if (certificate && isStockCertificate(certificate->subject))
             isCritical = wasRefused;
@@ -458,7 +453,8 @@ static void ruleRestarting(const RuleInput &input, Findings &findings)
             return restart.at > begin && std::ranges::count(target.plannedRestarts, restart.at) == 0;
         });
         if (count >= Many && target.settings->isNode())
-            findings.add(Code::NodeRestarting, {target.id}, QJsonObject{{u"restarts"_s, static_cast<qint64>(count)}});
+            findings.add(Code::NodeRestarting, {target.id},
+                         Evidence{.details = {{"restarts", static_cast<qint64>(count)}}});
     }
 }
 

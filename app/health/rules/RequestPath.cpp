@@ -55,7 +55,7 @@ private:
         for (const Code code : {Code::AnswerUnexpected, Code::AnswerMalformed}) {
             if (Finding *finding = find(code); finding && finding->severity == Severity::Warning) {
                 finding->severity = Severity::Critical;
-                finding->evidence.insert(u"otherSite", true);
+                finding->evidence.edit().answer.isOtherSite = true;
             }
         }
     }
@@ -73,14 +73,14 @@ private:
         for (const Code code : {Code::ProxyUnreachable, Code::TlsName, Code::TlsUntrusted, Code::AnswerUnexpected,
                                 Code::AnswerMalformed}) {
             Finding *finding = find(code);
-            const bool isUnknown = finding && finding->evidence.value(u"kind") == "dns"_L1;
+            const bool isUnknown = finding && finding->evidence->answer.kind == "dns"_L1;
             if (!finding || (!isUnknown && !hasMoved))
                 continue;
             isFound = true;
-            finding->evidence.insert(u"link", u"name"_s);
+            finding->evidence.edit().proxy.link = u"name"_s;
             if (!isUnknown) {
-                finding->evidence.insert(u"leadsTo", now);
-                finding->evidence.insert(u"ledTo", before);
+                finding->evidence.edit().proxy.leadsTo = now;
+                finding->evidence.edit().proxy.ledTo = before;
             }
         }
         return isFound;
@@ -103,9 +103,9 @@ private:
         // It may be waiting for a node, or stand behind a balancer that has the public port.
         if (runs && !isRefused && (!listens || isAcceptingInSilence(reach) || !way.blocked.isEmpty()))
             return false;
-        silent->evidence.insert(u"link", listens ? u"connection"_s : u"proxy"_s);
-        silent->evidence.insert(u"daemon", way.program);
-        silent->evidence.insert(u"runs", runs);
+        silent->evidence.edit().proxy.link = listens ? u"connection"_s : u"proxy"_s;
+        silent->evidence.edit().proxy.daemon = way.program;
+        silent->evidence.edit().proxy.runs = runs;
         return true;
     }
 
@@ -115,7 +115,7 @@ private:
     {
         const QString &words = m_seen.lastError;
         if (const Finding *known = find(Code::ProxyMisconfigured))
-            return known->evidence.contains(u"explains");
+            return bool(known->evidence->proxy.explains);
         if (words.isEmpty() || words.contains(u"upstream") || m_seen.isErrorPassing)
             return false;
         const auto isOwn = [isLimit = words.startsWith(u"limiting")](int status) {
@@ -134,10 +134,10 @@ private:
         const Finding *error = find(Code::ProxyError);
         const Outcome *ours = lastResultOf(*m_proxy.facts);
         const bool refusesUs =
-            error ? isOwn(error->evidence.value(u"status").toInt()) : ours && !ours->isFromNode && isOwn(ours->status);
+            error ? isOwn(*error->evidence->answer.status) : ours && !ours->isFromNode && isOwn(ours->status);
         if (!refusesUs && (refused.size() < 2 || failed < 8 || failed < all / 5))
             return false;
-        addCause({{u"refusal"_s, words}, {u"link"_s, u"proxy"_s}},
+        addCause(Evidence{.proxy = {.link = u"proxy"_s, .refusal = words}},
                  {Code::ProxyError, Code::ActivityFailing, Code::AnswerUnexpected, Code::AnswerRateLimited,
                   Code::ProxyWebsocketRefused, Code::LogRepeatedError});
         return true;
@@ -147,25 +147,23 @@ private:
     void findBlockedNodes()
     {
         const QMap<QString, QString> &blocked = m_seen.way.blocked;
-        QJsonArray names;
+        QStringList names;
         for (const TargetInput &node : m_input.targets) {
             if (node.isLive() && blocked.contains(node.settings->name) && m_seen.atUrl.contains(node.settings->name))
                 names << node.settings->name;
         }
         if (names.isEmpty())
             return;
-        addCause({{u"blocked"_s, names}, {u"kind"_s, blocked[names.at(0).toString()]}, {u"link"_s, u"upstream"_s}},
-                 {Code::ProxyUnreachable, Code::ProxyError, Code::ProxyNodeNotReached, Code::ActivityFailing,
-                  Code::ActivitySlow, Code::AnswerSlow, Code::AnswerUnexpected, Code::ProxyWebsocketRefused,
-                  Code::LogRepeatedError});
+        addCause(
+            Evidence{.answer = {.kind = blocked[names.front()]}, .proxy = {.link = u"upstream"_s, .blocked = names}},
+            {Code::ProxyUnreachable, Code::ProxyError, Code::ProxyNodeNotReached, Code::ActivityFailing,
+             Code::ActivitySlow, Code::AnswerSlow, Code::AnswerUnexpected, Code::ProxyWebsocketRefused,
+             Code::LogRepeatedError});
     }
 
-    void addCause(QJsonObject evidence, std::initializer_list<Code> effects)
+    void addCause(Evidence evidence, std::initializer_list<Code> effects)
     {
-        QJsonArray explains;
-        for (const Code code : effects)
-            explains << codeName(code);
-        evidence.insert(u"explains", explains);
+        evidence.proxy.explains = std::vector(effects);
         m_findings.add(Code::ProxyMisconfigured, {m_proxy.id}, evidence);
     }
 

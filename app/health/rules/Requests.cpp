@@ -58,13 +58,13 @@ void reportFailures(const RuleInput &input, const std::vector<TargetId> &countin
     const UserRequests &sum = failing.requests;
     const double share = sum.failed / sum.count;
     const bool isCritical = share >= 0.5 || (share >= 0.4 && failing.severe > sum.count / 2);
-    findings.add(isCritical ? Severity::Critical : Severity::Warning, Code::ErrorsHigh, nodes,
-                 {{u"share"_s, rounded(share, 0.01)},
-                  {u"usualShare"_s, rounded(failing.usual / sum.count, 0.001)},
-                  {u"failed"_s, sum.failed},
-                  {u"requests"_s, sum.count},
-                  {u"everywhere"_s, nodes.size() > 1 && nodes.size() == servingNodeCount(*input.file)}},
-                 input.target(nodes.front()).settings->product);
+    findings.add(
+        isCritical ? Severity::Critical : Severity::Warning, Code::ErrorsHigh, nodes,
+        Evidence{.users = {.failEverywhere = nodes.size() > 1 && nodes.size() == servingNodeCount(*input.file)},
+                 .figures = {.share = rounded(share, 0.01), .failed = sum.failed},
+                 .details = {{"usualShare", rounded(failing.usual / sum.count, 0.001), Details::Figure},
+                             {"requests", sum.count, Details::Figure}}},
+        input.target(nodes.front()).settings->product);
     if (isRoundOpen || failing.isOfBacklog)
         findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
 }

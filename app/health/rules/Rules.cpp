@@ -15,6 +15,14 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
+FindingId ProposedFinding::id() const
+{
+    FindingId id = finding.id();
+    if (!variant.isEmpty())
+        id.subject = variant;
+    return id;
+}
+
 Findings::Findings(const Rules &rules)
 {
     for (auto entry = rules.severity.begin(); entry != rules.severity.end(); ++entry) {
@@ -25,25 +33,25 @@ Findings::Findings(const Rules &rules)
     }
 }
 
-void Findings::add(Code code, std::vector<TargetId> targets, QJsonObject evidence, QString about)
+void Findings::add(Code code, std::vector<TargetId> targets, EvidencePtr evidence, QString variant)
 {
-    add(defaultSeverity(code), code, std::move(targets), std::move(evidence), std::move(about));
+    add(defaultSeverity(code), code, std::move(targets), std::move(evidence), std::move(variant));
 }
 
-void Findings::add(Severity severity, Code code, std::vector<TargetId> targets, QJsonObject evidence, QString about)
+void Findings::add(Severity severity, Code code, std::vector<TargetId> targets, EvidencePtr evidence, QString variant)
 {
     if (!m_overrides.empty()) {
         if (const auto known = m_overrides.find(code); known != m_overrides.end())
             severity = known->second;
     }
     proposed.push_back(ProposedFinding{
-        Finding{code, severity, std::move(targets), std::move(evidence), {}}, std::move(about), {}, {}});
+        Finding{code, severity, std::move(targets), std::move(evidence), {}}, std::move(variant), {}, {}});
 }
 
-void Findings::addToConfirm(Code code, std::vector<TargetId> targets, QJsonObject evidence, std::vector<TargetId> lists,
-                            BeliefSource source, QString about)
+void Findings::addToConfirm(Code code, std::vector<TargetId> targets, EvidencePtr evidence, std::vector<TargetId> lists,
+                            BeliefSource source, QString variant)
 {
-    add(code, std::move(targets), std::move(evidence), std::move(about));
+    add(code, std::move(targets), std::move(evidence), std::move(variant));
     proposed.back().toConfirm = std::move(lists);
     proposed.back().source = source;
 }
@@ -78,24 +86,33 @@ QString siteUrlOf(const TargetInput &node)
     return {};
 }
 
-QJsonArray namesOf(const RuleInput &input, std::span<const TargetId> targets)
+QStringList namesOf(const RuleInput &input, std::span<const TargetId> targets)
 {
-    QJsonArray names;
+    QStringList names;
     for (const TargetId id : targets)
         names.append(input.target(id).settings->name);
     return names;
 }
 
-QJsonObject Grouping::evidence(const ClusterFile &file, const QString &key) const
+Evidence::Compared::Groups Grouping::names(const ClusterFile &file) const
 {
-    QJsonObject values;
+    Evidence::Compared::Groups names;
     for (const auto &[value, nodes] : groups) {
-        QJsonArray names;
+        QStringList &group = names[value];
         for (const TargetId id : nodes)
-            names.append(file.targetName(id));
-        values.insert(value, names);
+            group.append(file.targetName(id));
     }
-    return QJsonObject{{key, values}, {u"majority"_s, majority ? QJsonValue(*majority) : QJsonValue()}};
+    return names;
+}
+
+Evidence Grouping::asVersions(const ClusterFile &file) const
+{
+    return {.compared = {.versions = names(file), .majority = majority}};
+}
+
+Evidence Grouping::asHashes(const ClusterFile &file) const
+{
+    return {.compared = {.hashes = names(file), .majority = majority}};
 }
 
 Grouping groupBy(const RuleInput &input, std::span<const TargetId> nodes,

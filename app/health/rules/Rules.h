@@ -65,8 +65,8 @@ struct RuleInput
 struct ProposedFinding
 {
     Finding finding;
-    /// Distinguishes findings with the same code and targets: a component, a setting, a member.
-    QString about;
+    /// Stands in for its subject where that does not tell it from others: a product, a version, a member.
+    QString variant;
     /// Nodes whose member lists must be read again before the finding counts, because views differ for seconds after
     /// every change. Empty: counts at once.
     std::vector<TargetId> toConfirm;
@@ -74,6 +74,8 @@ struct ProposedFinding
     BeliefSource source = BeliefSource::Api;
     /// Pods that come and go do not explain it.
     bool outlastsChurn = false;
+
+    FindingId id() const;
 };
 
 /// Longer than any drain takes (GitLab: ten seconds, plus the time Puma needs to stop).
@@ -84,10 +86,10 @@ class Findings
 {
 public:
     explicit Findings(const Rules &rules);
-    void add(Code code, std::vector<TargetId> targets, QJsonObject evidence, QString about = {});
-    void add(Severity severity, Code code, std::vector<TargetId> targets, QJsonObject evidence, QString about = {});
-    void addToConfirm(Code code, std::vector<TargetId> targets, QJsonObject evidence, std::vector<TargetId> lists,
-                      BeliefSource source, QString about = {});
+    void add(Code code, std::vector<TargetId> targets, EvidencePtr evidence, QString variant = {});
+    void add(Severity severity, Code code, std::vector<TargetId> targets, EvidencePtr evidence, QString variant = {});
+    void addToConfirm(Code code, std::vector<TargetId> targets, EvidencePtr evidence, std::vector<TargetId> lists,
+                      BeliefSource source, QString variant = {});
 
     std::vector<ProposedFinding> proposed;
 
@@ -124,7 +126,7 @@ std::span<const Rule> backendRules();  ///< what nodes report of pools, replicas
 const std::vector<Rule> &allRules();
 /// Runs after them, because what Kubernetes says of a pod replaces what they make of its silence.
 void judgeWorkload(const RuleInput &input, Findings &findings);
-/// Runs after them: gives findings their cause from the logs, as `log` in the evidence.
+/// Runs after them: gives findings their cause from the logs, as Evidence::log.
 void addLogFindings(const RuleInput &input, const ActivityReadings *readings, Findings &findings);
 /// Whether the log of its nodes may tell why there is such a finding.
 bool isExplainedByLogs(Code code);
@@ -132,7 +134,7 @@ bool isExplainedByLogs(Code code);
 // Shared by the rules.
 
 /// How a target that is down failed.
-QJsonObject outageEvidence(const RuleInput &input, const TargetInput &target);
+Evidence outageEvidence(const RuleInput &input, const TargetInput &target);
 
 /// Whether a list can be used as evidence against a node. A list that was read before the node came back cannot.
 bool isEvidence(const MemberView &list, const TargetInput &node);
@@ -143,8 +145,7 @@ bool doesProxyAnswerSome(const RuleInput &input);
 /// The address at which the node expects its users, without a login; empty if it is not set or unknown.
 QString siteUrlOf(const TargetInput &node);
 
-/// The names of targets as a JSON array.
-QJsonArray namesOf(const RuleInput &input, std::span<const TargetId> targets);
+QStringList namesOf(const RuleInput &input, std::span<const TargetId> targets);
 
 /// `valueOf` returns a node's value, or an empty text if unknown: unknown never counts as a difference.
 Grouping groupBy(const RuleInput &input, std::span<const TargetId> nodes,

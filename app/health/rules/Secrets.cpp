@@ -33,11 +33,10 @@ static void ruleSecrets(const RuleInput &input, Findings &findings)
         const MissingSecret &secret = *missing.first;
         missing.probes.sort();
         missing.probes.removeDuplicates();
-        QJsonObject evidence{{u"kind"_s, secret.kind},
-                             {u"name"_s, fit(secret.name)},
-                             {u"probes"_s, QJsonArray::fromStringList(missing.probes)}};
+        Evidence evidence{.subject = {.name = fit(secret.name)},
+                          .answer = {.kind = secret.kind, .probes = missing.probes}};
         if (!secret.detail.isEmpty())
-            evidence.insert(u"reason"_s, fit(secret.detail));
+            evidence.said.reason = fit(secret.detail);
         const bool isUntrusted = secret.reason == MissingSecret::Reason::Untrusted;
         findings.add(isUntrusted ? Code::SecretUntrusted : Code::SecretUnreadable, std::move(missing.targets), evidence,
                      QString(secret.kind + u' ' + secret.name));

@@ -73,7 +73,7 @@ bool isOfWaiting(const ProposedFinding &each)
     const Finding &finding = each.finding;
     return finding.targets.size() == 1 &&
            (finding.code == Code::AnswerSlow || finding.code == Code::ActivitySlow ||
-            (finding.code == Code::ComponentFailed && finding.evidence.contains(u"timeoutMs")));
+            (finding.code == Code::ComponentFailed && finding.evidence->answer.timeoutMs));
 }
 
 /// These say what users suffer, so they stay as effects.
@@ -86,7 +86,7 @@ bool tellsOfUsers(Code code)
 bool isLeftFrom(TimePoint end, const RuleInput &input, const Finding &finding)
 {
     if (familyOf(finding.code) == Family::Logs) {
-        const QDateTime first = QDateTime::fromString(finding.evidence[u"first"].toString(), Qt::ISODateWithMs);
+        const QDateTime &first = *finding.evidence->logged.first;
         return input.now - end < std::min<Milliseconds>(Milliseconds(first.msecsTo(input.utc)) + 15s, 16min);
     }
     if (finding.code == Code::AnswerSlow)
@@ -97,39 +97,38 @@ bool isLeftFrom(TimePoint end, const RuleInput &input, const Finding &finding)
            input.now - end < (finding.code == Code::ErrorsAbovePeers ? 5min : 2 * input.file->interval);
 }
 
-bool isOfLinksTo(const QString &node, const QJsonObject &evidence)
+bool isOfLinksTo(const QString &node, const Evidence::Links &links)
 {
-    const auto hasEnd = [&node](const QJsonValue &link) { return link[u"from"] == node || link[u"to"] == node; };
-    const QJsonArray missing = evidence[u"missing"].toArray(), islands = evidence[u"islands"].toArray();
-    return hasEnd(evidence) || evidence[u"by"] == QJsonArray{node} ||
-           (islands.size() == 2 && islands.contains(QJsonArray{node})) ||
-           (!missing.isEmpty() && std::all_of(missing.begin(), missing.end(), hasEnd));
+    const auto hasEnd = [&node](const Evidence::Links::Link &link) { return link.from == node || link.to == node; };
+    const bool isLoner = links.islands->size() == 2 && links.islands->contains(QStringList{node});
+    return links.reportedBy == QStringList{node} || isLoner ||
+           (!links.missing->isEmpty() && std::ranges::all_of(*links.missing, hasEnd));
 }
 
 } // namespace
 
 bool followsFromStarvation(const ClusterFile &file, const Finding &finding, TargetId node)
 {
-    const QJsonObject &evidence = finding.evidence;
+    const Evidence &evidence = *finding.evidence;
     const Family family = familyOf(finding.code);
     const bool isOwn = finding.targets == std::vector{node};
     if (family == Family::Membership || family == Family::Gossip || family == Family::Delivery)
-        return finding.code != Code::ClusterDisabled && (isOwn || isOfLinksTo(file.targetName(node), evidence));
+        return finding.code != Code::ClusterDisabled && (isOwn || isOfLinksTo(file.targetName(node), evidence.links));
     switch (finding.code) {
     case Code::AnswerSlow: // to answer these, a peer asks all nodes
         return isOwn || file.isProxy(finding.targets.front()) ||
-               evidence[u"endpoint"].toString().endsWith(u"/cluster/status") ||
-               evidence[u"endpoint"].toString().endsWith(u"/plugins/statuses");
+               evidence.answer.endpoint->endsWith(u"/cluster/status") ||
+               evidence.answer.endpoint->endsWith(u"/plugins/statuses");
     case Code::ActivitySlow:
         return std::ranges::count(finding.targets, node) > 0;
     case Code::ActivityFailing: // the access log does not tell the node
-        return !evidence[u"refused"].toBool() &&
-               (isOwn || evidence[u"proxyStatus"] == 499 || evidence[u"proxyStatus"].toInt() > 501);
+        return evidence.users.areRefused != true &&
+               (isOwn || evidence.users.proxyStatus == 499 || *evidence.users.proxyStatus > 501);
     case Code::ProxyError:
-        return evidence.contains(u"share");
+        return bool(evidence.figures.share);
     case Code::NodeUnreachable:
     case Code::ProxyUnreachable:
-        return (isOwn || family == Family::Proxy) && evidence[u"kind"] == "timeout"_L1;
+        return (isOwn || family == Family::Proxy) && evidence.answer.kind == "timeout"_L1;
     case Code::ProxyNodeNotReached:
         return std::ranges::count(finding.targets, node) > 0 && finding.targets.size() <= 2;
     case Code::LogPeerLost:
@@ -149,7 +148,7 @@ bool followsFromStarvation(const ClusterFile &file, const Finding &finding, Targ
     if (!isOwn || (family != Family::Components && family != Family::Logs && finding.code != Code::DatabaseConnections))
         return false;
     const QString reason = partReasonIn(evidence).value(u"id").toString();
-    return evidence.contains(u"timeoutMs") || isFailedRequest(finding) || reason == u"silent" || reason == u"slow" ||
+    return evidence.answer.timeoutMs || isFailedRequest(finding) || reason == u"silent" || reason == u"slow" ||
            reason == u"lost" ||
            (reason.isEmpty() &&
             (finding.code == Code::LogRepeatedError || PartSubject::of(finding).type == partNamed(u"database"_s)));
@@ -193,9 +192,9 @@ void Starvation::follow(const RuleInput &input, TargetId id, Episode &episode, F
                 episode.feltAt = std::max(episode.feltAt, std::optional(outcome.at));
         }
     }
-    episode.evidence.insert(u"usersWait", episode.feltAt > input.now - 2 * patience);
-    episode.evidence.remove(u"log");
-    episode.evidence.insert(StarvedKey, episode.lack);
+    episode.evidence.edit().users.wait = episode.feltAt > input.now - 2 * patience;
+    episode.evidence.edit().log = {};
+    episode.evidence.edit().starvedOf = episode.lack;
     findings.add(Code::AnswerSlow, {id}, episode.evidence);
     if (!episode.isCertain)
         findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;

@@ -12,12 +12,10 @@ namespace rollcall {
 struct RuleInput;
 class Findings;
 
-/// Marks the `answer.slow` of a node that is slow at everything: `cpu`, `memory` or `unknown`.
-inline constexpr QLatin1StringView StarvedKey("starved");
-
+/// Whether it is the `answer.slow` of a node that is slow at everything.
 inline bool isStarved(const Finding &finding)
 {
-    return finding.code == Code::AnswerSlow && finding.evidence.contains(StarvedKey);
+    return finding.code == Code::AnswerSlow && finding.evidence->starvedOf;
 }
 
 /// Whether the finding is to be expected while that node is starved.
@@ -37,7 +35,7 @@ private:
         TimePoint provenAt = {}, seenAt = {};
         std::optional<TimePoint> feltAt = {}; ///< when a request to the users' address last had to wait
         QString lack = QStringLiteral("unknown");
-        QJsonObject evidence = {};
+        EvidencePtr evidence = {};
         bool isCertain = false;
         bool isOver = false;
     };

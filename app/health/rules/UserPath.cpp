@@ -50,7 +50,8 @@ void excuseUnreachedNodes(const RuleInput &input, const Outcome &throughProxy, F
     });
     if (!targets.empty())
         findings.add(Code::SelfPath, {targets.begin(), targets.end()},
-                     {{u"detail"_s, u"no connection, while the public address answers"_s}, {u"throughProxy"_s, true}},
+                     Evidence{.answer = {.worksThroughProxy = true},
+                              .said = {.detail = u"no connection, while the public address answers"_s}},
                      u"way"_s);
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/PlainText.h"
 #include "cluster/BuiltInData.h"
+#include "health/state/EvidenceJson.h"
 
 #include <QJsonArray>
 
@@ -66,7 +67,7 @@ Result<ValueRule> ValueRule::read(const QJsonObject &row)
     return rule;
 }
 
-std::optional<QJsonObject> ValueRule::evidence(const Values &values) const
+std::optional<Evidence> ValueRule::evidence(const Values &values) const
 {
     if (!std::ranges::all_of(conditions, [&values](const auto &holds) { return holds(values); }))
         return std::nullopt;
@@ -75,15 +76,15 @@ std::optional<QJsonObject> ValueRule::evidence(const Values &values) const
         each = plainText(values(each.toString()).value_or(QString()), 80);
     for (const QStringView key : {u"part", u"setting", u"explains", u"holdSeconds"})
         found.insert(key, row[key]);
-    return found;
+    return *evidenceFrom(found);
 }
 
 void ValueRule::judge(TargetId node, const Values &values, std::vector<Finding> &findings) const
 {
-    const std::optional<QJsonObject> found = evidence(values);
+    const std::optional<Evidence> found = evidence(values);
     if (!found || !code)
         return;
-    if (const auto same = std::ranges::find(findings, *found, &Finding::evidence); same != findings.end())
+    if (const auto same = std::ranges::find(findings, EvidencePtr(*found), &Finding::evidence); same != findings.end())
         same->targets.push_back(node);
     else
         findings.push_back({*code, defaultSeverity(*code), {node}, *found, {}});

@@ -28,7 +28,7 @@ struct ValueRule
 
     static Result<ValueRule> read(const QJsonObject &row);
     /// Nothing unless all conditions hold. One whose values are unknown does not.
-    std::optional<QJsonObject> evidence(const Values &values) const;
+    std::optional<Evidence> evidence(const Values &values) const;
     /// Adds the node to the finding with the same evidence, or to a new one. Only for a row with a code.
     void judge(TargetId node, const Values &values, std::vector<Finding> &findings) const;
 };

@@ -16,7 +16,7 @@ void judgePod(const RuleInput &input, const TargetInput &node, const WorkloadFac
     // Such a pod is soon ready again, so a scheduled check would hardly ever see it fail.
     if (pod.isReady && input.utc.addSecs(-900) < pod.outOfMemory)
         findings.add(Severity::Warning, Code::PodFailing, {node.id},
-                     {{u"reason"_s, u"OOMKilled"_s}, {u"container"_s, pod.container}});
+                     Evidence{.said = {.reason = u"OOMKilled"_s}, .container = pod.container});
     if (pod.deleted.isValid()) // the way to it goes with it
         std::erase_if(findings.proposed, [&node](const ProposedFinding &each) {
             return each.finding.code == Code::SelfPath && each.finding.targets == std::vector{node.id};
@@ -33,11 +33,9 @@ void judgePod(const RuleInput &input, const TargetInput &node, const WorkloadFac
         return each.finding.code == Code::NodeUnreachable && each.finding.targets == std::vector{node.id};
     });
     findings.add(Code::PodFailing, {node.id},
-                 {{u"reason"_s, pod.reason.isEmpty() ? u"NotReady"_s : pod.reason},
-                  {u"detail"_s, pod.message},
-                  {u"container"_s, pod.container},
-                  {u"image"_s, pod.image},
-                  {u"exitCode"_s, pod.exitCode}});
+                 Evidence{.said = {.detail = pod.message, .reason = pod.reason.isEmpty() ? u"NotReady"_s : pod.reason},
+                          .container = pod.container,
+                          .details = {{"image", pod.image}, {"exitCode", pod.exitCode}}});
 }
 
 void judgeCount(const RuleInput &input, const WorkloadFact &fact, Findings &findings)
@@ -54,12 +52,12 @@ void judgeCount(const RuleInput &input, const WorkloadFact &fact, Findings &find
                            std::ranges::any_of(fact.pods, isStarting);
     if ((staying < wanted && !fact.isRolling && !isGrowing) || (readyPods(fact) == 0 && !isExplained))
         findings.add(Code::PodMissing, {file.workloadId()},
-                     {{u"pods"_s, qint64(staying)},
-                      {u"ready"_s, readyPods(fact)},
-                      {u"wanted"_s, wanted},
-                      {u"selector"_s, file.kubernetes->selector},
-                      {u"namespace"_s, file.kubernetes->space},
-                      {u"detail"_s, fact.trouble.isEmpty() ? fact.message : QString()}});
+                     Evidence{.said = {.detail = fact.trouble.isEmpty() ? fact.message : QString()},
+                              .details = {{"pods", qint64(staying)},
+                                          {"ready", readyPods(fact)},
+                                          {"wanted", wanted},
+                                          {"selector", file.kubernetes->selector},
+                                          {"namespace", file.kubernetes->space}}});
 }
 
 /// When the first pods are back, the proxy needs a moment to find them, and its last answers are from before.
@@ -112,13 +110,12 @@ void judgeSettledPods(const RuleInput &input, const WorkloadFact &fact, Findings
         const auto hasIt = [&finding](const auto &group) {
             return std::ranges::count(group, finding.targets.front()) > 0;
         };
-        // With that shape, they differ only about other members.
-        return finding.targets.empty() || finding.evidence[u"shape"] == "views"_L1 ||
-               std::ranges::none_of(settled.peers, hasIt);
+        // With views, they differ only about other members.
+        return finding.targets.empty() || finding.evidence->links.views || std::ranges::none_of(settled.peers, hasIt);
     });
     for (ProposedFinding &each : among.proposed) {
         std::erase_if(findings.proposed, [&each](const ProposedFinding &other) {
-            return other.finding.code == each.finding.code && other.about == each.about &&
+            return other.finding.code == each.finding.code && other.variant == each.variant &&
                    other.source == each.source &&
                    (each.finding.code == Code::ClusterSplit || other.finding.targets == each.finding.targets);
         });
@@ -132,7 +129,7 @@ void noteUnsentWebSockets(const RuleInput &input, Findings &findings)
 {
     std::erase_if(findings.proposed, [&input](const ProposedFinding &each) {
         return each.finding.code == Code::SelfPath &&
-               each.finding.evidence[u"probes"] == QJsonArray{u"websocket.hello"_s} &&
+               each.finding.evidence->answer.probes == QStringList{u"websocket.hello"_s} &&
                input.file->isPod(each.finding.targets.front());
     });
     for (const TargetInput &node : input.targets) {
@@ -140,7 +137,7 @@ void noteUnsentWebSockets(const RuleInput &input, Findings &findings)
         if (node.settings->isPod() && node.isLive() && last != node.facts->outcomes.end() &&
             last->second.failure == NetFailure::ProxyFailed)
             return findings.add(Severity::Info, Code::KubernetesAccess, {input.file->workloadId()},
-                                {{u"reason"_s, u"websocket"_s}, {u"detail"_s, fit(last->second.detail)}},
+                                Evidence{.said = {.detail = fit(last->second.detail), .reason = u"websocket"_s}},
                                 u"websocket"_s);
     }
 }
@@ -175,11 +172,13 @@ void judgeWorkload(const RuleInput &input, Findings &findings)
     // Once the pods are listed, a missing right costs only its own part.
     if (!fact->trouble.isEmpty())
         findings.add(fact->isListed && fact->trouble == "forbidden"_L1 ? Severity::Info : Severity::Unknown,
-                     Code::KubernetesAccess, unseen, {{u"reason"_s, fact->trouble}, {u"detail"_s, fact->message}});
+                     Code::KubernetesAccess, unseen,
+                     Evidence{.said = {.detail = fact->message, .reason = fact->trouble}});
     if (!fact->stuck.isEmpty())
-        findings.add(fact->stuck == "operator"_L1 ? Severity::Warning : Severity::Critical, Code::RolloutStuck,
-                     {file.workloadId()},
-                     {{u"reason"_s, fact->stuck}, {u"detail"_s, fact->trouble.isEmpty() ? fact->message : QString()}});
+        findings.add(
+            fact->stuck == "operator"_L1 ? Severity::Warning : Severity::Critical, Code::RolloutStuck,
+            {file.workloadId()},
+            Evidence{.said = {.detail = fact->trouble.isEmpty() ? fact->message : QString(), .reason = fact->stuck}});
     if (fact->isListed) {
         judgeCount(input, *fact, findings);
         judgeSettledPods(input, *fact, findings);

@@ -113,7 +113,7 @@ bool isDatabaseKnown(const TargetState &node, const Source &source)
     const auto listed = node.facts.components.find(source.probe); // only failures are listed there
     return (listed != node.facts.components.end() && listed->second.isCurrent) ||
            std::ranges::any_of(node.findings, [](const Finding &finding) {
-               return finding.code == Code::ComponentFailed && finding.evidence["component"_L1] == "database"_L1;
+               return finding.code == Code::ComponentFailed && finding.evidence->subject.component == "database"_L1;
            });
 }
 

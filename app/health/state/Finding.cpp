@@ -3,13 +3,14 @@
 #include "health/state/Finding.h"
 
 #include "health/catalogue/Entry.h"
+#include "health/state/EvidenceJson.h"
 
 #include <QJsonDocument>
-#include <QSet>
 #include <algorithm>
 #include <array>
 #include <cstring>
 #include <numeric>
+#include <ranges>
 #include <tuple>
 
 namespace rollcall {
@@ -34,127 +35,40 @@ const std::array<int, CodeCount> &codeRanks()
     return ranks;
 }
 
-/// Breaks ties, such as two components of one node or two strangers, by comparing the evidence.
-bool evidenceLess(const Finding &a, const Finding &b)
+/// Breaks a tie, such as of two components of one node or two strangers, by the evidence as it is reported.
+void sortByEvidence(std::span<Finding> tied)
 {
-    return QJsonDocument(a.evidence).toJson(QJsonDocument::Compact) <
-           QJsonDocument(b.evidence).toJson(QJsonDocument::Compact);
+    std::vector<std::pair<QByteArray, Finding>> keyed;
+    keyed.reserve(tied.size());
+    for (Finding &each : tied) {
+        QByteArray key = QJsonDocument(evidenceJson(*each.evidence)).toJson(QJsonDocument::Compact);
+        keyed.emplace_back(std::move(key), std::move(each));
+    }
+    std::ranges::stable_sort(keyed, {}, &std::pair<QByteArray, Finding>::first);
+    std::ranges::move(keyed | std::views::values, tied.begin());
 }
 
-template <class TargetsLess>
-void sortWith(std::vector<Finding> &findings, TargetsLess targetsOrder)
+template <class TargetsOrder>
+void sortWith(std::vector<Finding> &findings, TargetsOrder targetsOrder)
 {
     const auto &ranks = codeRanks();
     const auto rank = [&ranks](const Finding &finding) { return ranks[static_cast<std::size_t>(finding.code)]; };
-    std::sort(findings.begin(), findings.end(), [&](const Finding &a, const Finding &b) {
+    const auto isBefore = [&](const Finding &a, const Finding &b) {
         if (a.severity != b.severity)
             return a.severity > b.severity;
-        if (a.code != b.code)
-            return rank(a) < rank(b);
-        if (const int order = targetsOrder(a.targets, b.targets))
-            return order < 0;
-        return evidenceLess(a, b);
-    });
-}
-
-/// Figures that fluctuate by themselves.
-const QSet<QString> &movingFigures()
-{
-    static const QSet<QString> keys{u"ms"_s,
-                                    u"offsetsMs"_s,
-                                    u"goroutines"_s,
-                                    u"median"_s,
-                                    u"ratio"_s,
-                                    u"daysLeft"_s,
-                                    u"perMinute"_s,
-                                    u"timeToThreshold"_s,
-                                    u"attempts"_s,
-                                    u"growthPercent"_s,
-                                    u"windowSeconds"_s,
-                                    u"value"_s,
-                                    u"sent"_s,
-                                    u"lost"_s,
-                                    u"connections"_s,
-                                    u"shares"_s,
-                                    u"share"_s,
-                                    u"failed"_s,
-                                    u"requests"_s,
-                                    u"usualShare"_s,
-                                    u"usualMs"_s,
-                                    u"timerMs"_s,
-                                    u"strange"_s,
-                                    u"memorySeconds"_s,
-                                    u"doublingSeconds"_s,
-                                    u"fullSeconds"_s,
-                                    u"earliestSeconds"_s,
-                                    u"latestSeconds"_s,
-                                    u"withoutClients"_s,
-                                    u"medianWithoutClients"_s,
-                                    u"bytes"_s,
-                                    u"lagSeconds"_s,
-                                    u"waitedSeconds"_s,
-                                    u"waiters"_s,
-                                    u"waiting"_s,
-                                    u"transactionSeconds"_s,
-                                    u"session"_s};
-    return keys;
+        return a.code != b.code ? rank(a) < rank(b) : targetsOrder(a.targets, b.targets) < 0;
+    };
+    std::sort(findings.begin(), findings.end(), isBefore);
+    for (auto first = findings.begin(); first != findings.end();) {
+        const auto end =
+            std::find_if(first + 1, findings.end(), [&](const Finding &each) { return isBefore(*first, each); });
+        if (end - first > 1)
+            sortByEvidence({first, end});
+        first = end;
+    }
 }
 
 } // namespace
-
-QString stateName(State state)
-{
-    switch (state) {
-    case State::Ok:
-        return u"ok"_s;
-    case State::Unknown:
-        return u"unknown"_s;
-    case State::Warning:
-        return u"warning"_s;
-    case State::Critical:
-        return u"critical"_s;
-    }
-    return u"unknown"_s;
-}
-
-QString severityName(Severity severity)
-{
-    switch (severity) {
-    case Severity::Info:
-        return u"info"_s;
-    case Severity::Unknown:
-        return u"unknown"_s;
-    case Severity::Warning:
-        return u"warning"_s;
-    case Severity::Critical:
-        return u"critical"_s;
-    }
-    return u"unknown"_s;
-}
-
-std::optional<Severity> severityFromName(const QString &name)
-{
-    for (const Severity severity : {Severity::Info, Severity::Unknown, Severity::Warning, Severity::Critical}) {
-        if (severityName(severity) == name)
-            return severity;
-    }
-    return std::nullopt;
-}
-
-State stateOf(Severity severity)
-{
-    switch (severity) {
-    case Severity::Info:
-        return State::Ok;
-    case Severity::Unknown:
-        return State::Unknown;
-    case Severity::Warning:
-        return State::Warning;
-    case Severity::Critical:
-        return State::Critical;
-    }
-    return State::Unknown;
-}
 
 QString codeName(Code code)
 {
@@ -220,36 +134,18 @@ bool isWaived(const Finding &finding)
 bool isOver(const Finding &finding)
 {
     return codeFamilies[std::size_t(finding.code)] == Family::Logs &&
-           (finding.evidence.value(u"over").toBool() || finding.evidence.value(u"silent").toBool());
+           (finding.evidence->isOver == true || finding.evidence->logged.isSilent);
 }
 
-QString subjectOf(const QJsonObject &evidence)
+FindingId Finding::id() const
 {
-    QStringList parts;
-    for (const QLatin1StringView key : {"component"_L1, "instance"_L1, "probe"_L1, "member"_L1, "plugin"_L1,
-                                        "setting"_L1, "from"_L1, "to"_L1, "port"_L1, "name"_L1, "activity"_L1}) {
-        const QJsonValue value = evidence.value(key);
-        if (value.isString() || value.isDouble())
-            parts.append(key + u'=' + value.toVariant().toString());
-    }
-    return parts.join(u' ');
+    return {code, isShared(code) ? std::vector<TargetId>() : targets, evidence->subject.text()};
 }
 
 bool isSameToPeople(const Finding &a, const Finding &b)
 {
-    if (a.code != b.code || a.severity != b.severity || a.targets != b.targets)
-        return false;
-    if (a.evidence == b.evidence)
-        return true;
-    if (a.evidence.size() != b.evidence.size())
-        return false;
-    for (auto entry = a.evidence.begin(); entry != a.evidence.end(); ++entry) {
-        const auto other = b.evidence.find(entry.key());
-        if (other == b.evidence.end() ||
-            (QJsonValue(*other) != QJsonValue(*entry) && !movingFigures().contains(entry.key())))
-            return false;
-    }
-    return true;
+    return a.code == b.code && a.severity == b.severity && a.targets == b.targets &&
+           (a.evidence == b.evidence || a.evidence->isAlike(*b.evidence));
 }
 
 void sortFindings(std::vector<Finding> &findings)

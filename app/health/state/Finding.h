@@ -5,29 +5,33 @@
 #include "base/Codes.h"
 #include "base/Ids.h"
 #include "cluster/ClusterFile.h"
+#include "health/state/Evidence.h"
 
 #include <QDateTime>
-#include <QJsonObject>
 #include <QString>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 namespace rollcall {
-
-/// Ordered by severity, so that std::max gives the worse of two.
-enum class State { Ok, Unknown, Warning, Critical };
-QString stateName(State state); ///< `ok`, `unknown`, `warning`, `critical`
-
-/// How a finding affects the state of its target. Info never changes it.
-enum class Severity { Info, Unknown, Warning, Critical };
-QString severityName(Severity severity);
-std::optional<Severity> severityFromName(const QString &name);
-State stateOf(Severity severity);
 
 QString codeName(Code code); ///< `node.unreachable`, …
 std::optional<Code> codeFromName(const QString &name);
 const std::vector<Code> &allCodes();
 Severity defaultSeverity(Code code);
+
+/// Identifies a finding over time, whatever its figures.
+struct FindingId
+{
+    Code code = Code::NodeUnreachable;
+    std::vector<TargetId> targets; ///< none if it stays the same finding with other nodes; see isShared()
+    QString subject;
+    bool operator==(const FindingId &) const = default;
+    bool operator<(const FindingId &other) const
+    {
+        return std::tie(code, targets, subject) < std::tie(other.code, other.targets, other.subject);
+    }
+};
 
 /// The output of a rule. Holds no text for people: the wording is in the catalogue, for every language.
 struct Finding
@@ -36,8 +40,7 @@ struct Finding
     Severity severity = Severity::Critical;
     /// The targets it names, in file order; empty for the cluster as a whole. The proxy's own findings name the proxy.
     std::vector<TargetId> targets;
-    /// What was observed: English keys, values safe to display. Also provides the arguments of the sentence.
-    QJsonObject evidence;
+    EvidencePtr evidence;
     /// Start of the current uninterrupted period.
     QDateTime since;
     /// Part of announced work (see PlannedWork): shown, but raises no alarm.
@@ -52,15 +55,9 @@ struct Finding
     /// When opened files last show it. Invalid in a watch.
     QDateTime until = {};
 
+    FindingId id() const;
     bool operator==(const Finding &) const = default;
 };
-
-/// Distinguishes findings with the same code and targets: the component, the probe, the setting, …
-QString subjectOf(const QJsonObject &evidence);
-inline QString subjectOf(const Finding &finding)
-{
-    return subjectOf(finding.evidence);
-}
 
 /// Whether the finding may be the reason why nobody knows that its target is healthy, and the cluster file makes it
 /// harmless (`rules.severity`: `info`). Then the target's state is not unknown, but the verdict does not call it

@@ -27,7 +27,7 @@ bool isWithin(const std::vector<TargetId> &targets, const std::vector<TargetId> 
 /// Whether the nodes run only the two versions of the upgrade.
 bool isOfUpgrade(const Finding &finding, const PlannedWork::Upgrade &upgrade)
 {
-    const QStringList versions = finding.evidence.value("versions"_L1).toObject().keys();
+    const QStringList versions = finding.evidence->compared.versions->keys();
     return std::all_of(versions.begin(), versions.end(), [&upgrade](const QString &version) {
         const QString bare = withoutEdition(version);
         return bare == withoutEdition(fit(upgrade.from)) || bare == withoutEdition(fit(upgrade.to));
@@ -44,7 +44,7 @@ void expect(Finding &finding)
 bool isOfFailedStart(const Finding &finding)
 {
     const Family family = codeFamilies[static_cast<std::size_t>(finding.code)];
-    return finding.severity >= Severity::Warning && finding.evidence[u"component"] != "migrations"_L1 &&
+    return finding.severity >= Severity::Warning && finding.evidence->subject.component != "migrations"_L1 &&
            (family == Family::Nodes || family == Family::Components);
 }
 
@@ -75,14 +75,14 @@ bool followsPods(Code code)
 void expectOfRollout(Finding &finding)
 {
     expect(finding);
-    const QStringList versions = finding.evidence.value("versions"_L1).toObject().keys();
+    const QStringList versions = finding.evidence->compared.versions->keys();
     if (finding.code != Code::VersionMismatch || versions.size() != 2)
         return;
     const auto [from, to] = std::ranges::minmax(versions, std::less{},
                                                 [](const QString &text) { return QVersionNumber::fromString(text); });
     finding.code = Code::UpgradeMixedVersions;
-    finding.evidence.insert(u"from"_s, from);
-    finding.evidence.insert(u"to"_s, to);
+    finding.evidence.edit().subject.from = from;
+    finding.evidence.edit().subject.to = to;
 }
 
 } // namespace
@@ -127,23 +127,23 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
             finding.code == Code::RolloutStuck)
             continue;
         const bool followsVersion = finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch ||
-                                    (finding.code == Code::ConfigMismatch && finding.evidence.contains(u"file")) ||
-                                    finding.evidence.value(u"setting") == "revision"_L1 ||
-                                    finding.evidence.value(u"component") == "migrations"_L1;
+                                    (finding.code == Code::ConfigMismatch && finding.evidence->file) ||
+                                    finding.evidence->subject.setting == "revision"_L1 ||
+                                    finding.evidence->subject.component == "migrations"_L1;
         const bool followsSettings = finding.code == Code::ConfigMismatch ||
                                      finding.code == Code::ConfigClientMismatch ||
                                      finding.code == Code::SettingMismatch;
         if (isUpgrading && finding.code == Code::VersionMismatch && isOfUpgrade(finding, *upgrade)) {
             finding.code = Code::UpgradeMixedVersions;
-            finding.evidence.insert(u"from"_s, fit(upgrade->from));
-            finding.evidence.insert(u"to"_s, fit(upgrade->to));
+            finding.evidence.edit().subject.from = fit(upgrade->from);
+            finding.evidence.edit().subject.to = fit(upgrade->to);
             if (expectations.isRollback)
-                finding.evidence.insert(u"rollback"_s, true);
+                finding.evidence.edit().details.set({"rollback", true});
             expect(finding);
         } else if (isOfFailedStart(finding) && isWithin(finding.targets, overdue)) {
             finding.severity = Severity::Warning;
             if (!wasOverdueBefore(expectations, file, finding.targets.front()))
-                finding.evidence.insert(u"stalled"_s, true);
+                finding.evidence.edit().work.isStalled = true;
         } else if (arePodsChanging && followsPods(finding.code) && !each.outlastsChurn) {
             expectOfRollout(finding);
         } else if ((isUpgrading && followsVersion) || (isReconfiguring && followsSettings) ||

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/state/Evidence.h"
+
 #include <QDateTime>
 #include <QJsonObject>
 #include <QString>
@@ -46,21 +48,20 @@ struct PlannedWork
     bool isRolling = false; ///< users are to be served throughout, so nothing excuses a failing proxy
     /// Until then the configurations may differ, because they change one node at a time. Invalid: they may not.
     QDateTime reconfiguringUntil = {};
-    /// The evidence of `upgrade.held`; see Regression. Empty: the procedure is not on hold.
-    QJsonObject hold = {};
-    /// The evidence of `upgrade.stopped`; see StoppedRun. Empty: no run waits for a person.
-    QJsonObject stop = {};
+    /// The evidence of `upgrade.held`; see Regression. Null: the procedure is not on hold.
+    EvidencePtr hold = {};
+    /// The evidence of `upgrade.stopped`; see StoppedRun. Null: no run waits for a person.
+    EvidencePtr stop = {};
 
     bool isEmpty() const
     {
-        return !upgrade && works.empty() && drains.empty() && !reconfiguringUntil.isValid() && hold.isEmpty() &&
-               stop.isEmpty();
+        return !upgrade && works.empty() && drains.empty() && !reconfiguringUntil.isValid() && !hold && !stop;
     }
     bool operator==(const PlannedWork &) const = default;
 };
 
 /// Marks the findings that are expected at that moment, and turns a version mismatch during an upgrade into
-/// `upgrade.mixedVersions`. Those of an overdue node become warnings with `evidence.stalled`.
+/// `upgrade.mixedVersions`. Those of an overdue node become warnings that are stalled.
 void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, const QDateTime &utc,
                       std::vector<ProposedFinding> &findings);
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/state/PlannedWorkJson.h"
 
+#include "health/state/EvidenceJson.h"
+
 #include <QJsonArray>
 
 namespace rollcall {
@@ -56,10 +58,10 @@ QJsonObject toJson(const PlannedWork &work)
         json.insert(u"isRolling"_s, true);
     if (work.reconfiguringUntil.isValid())
         json.insert(u"reconfiguringUntil"_s, timeText(work.reconfiguringUntil));
-    if (!work.hold.isEmpty())
-        json.insert(u"hold"_s, work.hold);
-    if (!work.stop.isEmpty())
-        json.insert(u"stop"_s, work.stop);
+    if (work.hold)
+        json.insert(u"hold"_s, evidenceJson(*work.hold));
+    if (work.stop)
+        json.insert(u"stop"_s, evidenceJson(*work.stop));
     if (work.upgrade)
         json.insert(u"upgrade"_s, QJsonObject{{u"from"_s, work.upgrade->from},
                                               {u"to"_s, work.upgrade->to},
@@ -76,8 +78,8 @@ PlannedWork plannedWorkFrom(const QJsonObject &json)
     work.isRollback = json.value("isRollback"_L1).toBool();
     work.isRolling = json.value("isRolling"_L1).toBool();
     work.reconfiguringUntil = timeFrom(json.value("reconfiguringUntil"_L1));
-    work.hold = json.value("hold"_L1).toObject();
-    work.stop = json.value("stop"_L1).toObject();
+    work.hold = evidenceFrom(json.value("hold"_L1).toObject());
+    work.stop = evidenceFrom(json.value("stop"_L1).toObject());
     const QJsonObject upgrade = json.value("upgrade"_L1).toObject();
     if (const QDateTime since = timeFrom(upgrade.value("since"_L1)); since.isValid())
         work.upgrade = {upgrade.value("from"_L1).toString(), upgrade.value("to"_L1).toString(), since};

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/state/Evidence.h"
+
 #include <QDateTime>
 #include <QJsonArray>
 #include <QJsonObject>
@@ -62,10 +64,10 @@ struct ProxyWay
 /// What the proxy's machine showed.
 struct ProxyFact
 {
-    QStringList read = {};   ///< of `configuration`, `log` and `state`
-    QJsonArray faults = {};  ///< the evidence of each of the proxy's rules that holds
-    QStringList atUrl = {};  ///< the nodes that it asks at their `url`
-    QStringList unused = {}; ///< those that it sends nothing to, each with its status
+    QStringList read = {};                ///< of `configuration`, `log` and `state`
+    std::vector<EvidencePtr> faults = {}; ///< of each of the proxy's rules that holds
+    QStringList atUrl = {};               ///< the nodes that it asks at their `url`
+    QStringList unused = {};              ///< those that it sends nothing to, each with its status
     bool usesAll = false;
     QString lastError = {};
     bool isErrorPassing = false; ///< it does not recur for requests to the API
@@ -93,11 +95,9 @@ struct LogFact
 {
     enum class Status { Unread, Read, NoAccess, Forbidden, Failed };
     Status status = Status::Unread;
-    /// The most telling first: the evidence of each, with `code`, `severity`, `node`, `at` and `role`. The role is
-    /// `end` if it tells why the process does not run, `new` or `current` if it may explain other trouble.
-    QJsonArray findings = {};
-    bool isReported = false;      ///< they are findings of their own, not only causes
-    QStringList newPatterns = {}; ///< during an upgrade: errors that only the new version logs
+    std::vector<LoggedFinding> findings = {}; ///< the most telling first
+    bool isReported = false;                  ///< they are findings of their own, not only causes
+    QStringList newPatterns = {};             ///< during an upgrade: errors that only the new version logs
     bool operator==(const LogFact &) const = default;
 };
 
@@ -116,7 +116,7 @@ struct LogSurveyFact
     LogFact::Status status = LogFact::Status::Unread; ///< of the rounds
     bool hasMissed = false;                           ///< some lines
     QStringList files = {};
-    QJsonArray faults = {};                   ///< the evidence of its alarms
+    std::vector<LoggedFinding> faults = {};   ///< its alarms
     std::vector<LoggedOutcome> outcomes = {}; ///< in the last lines of all nodes
     QJsonObject errors = {};                  ///< see LogQuotes::counted()
     bool operator==(const LogSurveyFact &) const = default;

@@ -21,7 +21,4 @@ struct RestartRisk
     std::optional<bool> isMigrationPending(const TargetFacts &facts) const;
 };
 
-/// The key in the evidence of each finding about a node that must not be started. Its value is the product.
-inline constexpr QLatin1StringView PendingMigrationKey("pendingMigration");
-
 } // namespace rollcall

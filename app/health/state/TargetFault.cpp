@@ -24,11 +24,16 @@ QString TargetFault::kin() const
     return codeName(code) + u'\n' + owner + u'\n' + subject;
 }
 
-std::vector<TargetFault> faultsOf(Code code, const QStringList &targets, const QJsonObject &evidence)
+std::vector<TargetFault> faultsOf(Code code, const QStringList &targets, const EvidencePtr &evidence)
 {
-    TargetFault fault{.code = code, .subject = entryOf(code).scope == Scope::Pair ? QString() : subjectOf(evidence)};
-    for (const QLatin1StringView key : {"probes"_L1, "probe"_L1, "setting"_L1, "name"_L1})
-        fault.probes += evidence[key].toVariant().toStringList();
+    const Evidence::Subject &subject = evidence->subject;
+    TargetFault fault{.code = code,
+                      .subject = entryOf(code).scope == Scope::Pair ? QString() : subject.text(),
+                      .probes = *evidence->answer.probes};
+    for (const Stated<QString> &each : {subject.probe, subject.setting, subject.name}) {
+        if (each)
+            fault.probes << *each;
+    }
     if (isOfActivity(code) || familyOf(code) == Family::Logs) {
         if (const Activity *activity = activityOf({code, Severity::Warning, {}, evidence, {}}))
             fault.activity = activity->id;

@@ -14,7 +14,7 @@ struct TargetFault
     Code code = Code::NodeUnreachable;
     QString target = {};      ///< its name; empty: the cluster
     QString address = {};     ///< finds the target after a rename
-    QString subject = {};     ///< see subjectOf()
+    QString subject = {};     ///< see Evidence::Subject
     QStringList probes = {};  ///< the probes, or the setting, that the finding names
     QStringList sources = {}; ///< the kinds of evidence that showed it
     QString activity = {};    ///< only a success of this one ends it
@@ -26,7 +26,7 @@ struct TargetFault
     bool operator==(const TargetFault &) const = default;
 };
 /// One for each target, without address and sources.
-std::vector<TargetFault> faultsOf(Code code, const QStringList &targets, const QJsonObject &evidence);
+std::vector<TargetFault> faultsOf(Code code, const QStringList &targets, const EvidencePtr &evidence);
 std::vector<TargetFault> faultsOf(const ClusterFile &file, const Finding &finding);
 
 } // namespace rollcall

@@ -113,30 +113,29 @@ QStringList clausesWithLog(const FindingText &subject)
 
 } // namespace
 
-std::optional<Finding> loggedCause(const ClusterFile &file, const QJsonObject &evidence)
+std::optional<Finding> loggedCause(const ClusterFile &file, const Evidence &evidence)
 {
-    const QJsonObject cause = evidence.value("log"_L1).toObject();
-    if (cause.isEmpty())
+    if (!evidence.log)
         return std::nullopt;
-    const std::optional<Code> code = codeFromName(cause.value("code"_L1).toString());
-    const auto node = std::ranges::find(file.nodes, cause.value("node"_L1).toString(), &Node::name);
-    const bool isOfProxy =
-        node == file.nodes.end() && file.hasProxy() && cause[u"node"] == file.targetName(file.proxyId());
-    if (!code || (node == file.nodes.end() && !isOfProxy) || cause.contains("log"_L1))
+    const LoggedFinding &cause = *evidence.log;
+    const auto node = std::ranges::find(file.nodes, *cause.node, &Node::name);
+    const bool isOfProxy = node == file.nodes.end() && file.hasProxy() && cause.node == file.targetName(file.proxyId());
+    if ((node == file.nodes.end() && !isOfProxy) || cause.evidence->log)
         return std::nullopt;
-    return Finding{*code,
-                   defaultSeverity(*code),
+    return Finding{cause.code,
+                   defaultSeverity(cause.code),
                    {isOfProxy ? file.proxyId() : TargetId{int(node - file.nodes.begin())}},
-                   cause,
-                   QDateTime::fromString(cause.value("at"_L1).toString(), Qt::ISODateWithMs)};
+                   cause.evidence,
+                   *cause.evidence->at};
 }
 
 QStringList clausesWithCause(const FindingText &subject)
 {
     QStringList clauses = clausesWithLog(subject);
-    if (const QJsonValue change = subject.evidence()[ChangeKey]; change.isObject())
-        clauses.insert(1, likelyCauseClause(subject.phrases(), change.toObject()));
-    if (const std::optional<Finding> cause = loggedCause(*subject.phrases().file(), subject.evidence()))
+    const Evidence &evidence = *subject.finding().evidence;
+    if (evidence.change)
+        clauses.insert(1, likelyCauseClause(subject.phrases(), *evidence.change));
+    if (const std::optional<Finding> cause = loggedCause(*subject.phrases().file(), evidence))
         clauses.append(clausesWithLog(FindingText(subject.phrases(), *cause, cause->targets)));
     return clauses;
 }

@@ -9,6 +9,6 @@ namespace rollcall {
 /// A finding's own clause with what the log says, and then the clause of its cause if it has one.
 QStringList clausesWithCause(const FindingText &subject);
 /// The finding from a log that explains the one with this evidence.
-std::optional<Finding> loggedCause(const ClusterFile &file, const QJsonObject &evidence);
+std::optional<Finding> loggedCause(const ClusterFile &file, const Evidence &evidence);
 
 } // namespace rollcall

@@ -3,6 +3,7 @@
 #include "health/wording/ChangePhrases.h"
 
 #include "health/catalogue/AdviceContext.h"
+#include "health/state/EvidenceJson.h"
 
 namespace rollcall {
 
@@ -17,15 +18,15 @@ struct ChangeTexts
     const char *full = brief;
 };
 
-ChangeTexts textsOfPluginChange(const QJsonObject &change)
+ChangeTexts textsOfPluginChange(const SuspectedChange &change)
 {
-    if (change[u"enabled"] == true)
+    if (change.isEnabled == true)
         return {QT_TRANSLATE_NOOP("Wording", "plugin {plugin} was enabled"),
                 {QT_TRANSLATE_NOOP("Wording", "Disable the plugin {plugin} again."), "mmctl plugin disable {plugin}"}};
-    if (change[u"enabled"] == false)
+    if (change.isEnabled == false)
         return {QT_TRANSLATE_NOOP("Wording", "plugin {plugin} was disabled"),
                 {QT_TRANSLATE_NOOP("Wording", "Enable the plugin {plugin} again."), "mmctl plugin enable {plugin}"}};
-    if (change[u"to"].toString().isEmpty())
+    if (change.to->isEmpty())
         return {QT_TRANSLATE_NOOP("Wording", "plugin {plugin} was removed"),
                 {QT_TRANSLATE_NOOP("Wording", "Install version {from} of the plugin {plugin} again.")}};
     return {QT_TRANSLATE_NOOP("Wording", "plugin {plugin} was updated"),
@@ -34,32 +35,31 @@ ChangeTexts textsOfPluginChange(const QJsonObject &change)
             QT_TRANSLATE_NOOP("Wording", "plugin {plugin} went from {from} to {to}")};
 }
 
-ChangeTexts textsOfChange(const QJsonObject &change)
+ChangeTexts textsOfChange(const SuspectedChange &change)
 {
-    if (change.contains(u"plugin"))
+    if (change.plugin)
         return textsOfPluginChange(change);
-    if (change.contains(u"version"))
+    if (change.isOfVersion)
         return {QT_TRANSLATE_NOOP("Wording", "the version changed to {to}"),
                 {QT_TRANSLATE_NOOP("Wording", "Plan the way back to {from}, and read the upgrade notes of {to}. Do not "
                                               "just start the old version: the database may have been migrated.")},
                 QT_TRANSLATE_NOOP("Wording", "the version changed from {from} to {to}")};
-    if (change.contains(u"restart"))
+    if (change.restarted)
         return {QT_TRANSLATE_NOOP("Wording", "{restart} restarted"),
                 {QT_TRANSLATE_NOOP("Wording", "A start puts earlier edits into effect. Look for changes to the "
                                               "configuration, environment and mounts of {restart}, and undo them.")}};
-    if (change[u"setting"].toString().isEmpty())
+    if (change.setting->isEmpty())
         return {QT_TRANSLATE_NOOP("Wording", "a hidden setting changed"),
                 {QT_TRANSLATE_NOOP(
                     "Wording",
                     "Restore the password or key that was just changed. The server does not show which one it is.")}};
     const char *brief = QT_TRANSLATE_NOOP("Wording", "{setting} changed");
-    if (!change.contains(u"from"))
+    if (!change.from)
         return {
             brief,
             {QT_TRANSLATE_NOOP("Wording", "Set {setting} back to its previous value, which Rollcall does not keep.")}};
     // mmctl would take a leading dash for an option, and the dots of a plugin's id for levels.
-    const bool hasCommand =
-        !change[u"from"].toString().startsWith(u'-') && change[u"setting"].toString().count(u'.') == 1;
+    const bool hasCommand = !change.from->startsWith(u'-') && change.setting->count(u'.') == 1;
     return {brief,
             {QT_TRANSLATE_NOOP("Wording", "Set {setting} back to “{from}”."),
              hasCommand ? "mmctl config set {setting} {from}" : nullptr},
@@ -68,11 +68,12 @@ ChangeTexts textsOfChange(const QJsonObject &change)
 
 } // namespace
 
-QString changeClause(const Phrases &phrases, const QJsonObject &change, ChangeDetail detail)
+QString changeClause(const Phrases &phrases, const SuspectedChange &change, ChangeDetail detail)
 {
     const ChangeTexts texts = textsOfChange(change);
+    const QJsonObject values = toJson(change);
     return filled(phrases.text({detail == ChangeDetail::Values ? texts.full : texts.brief}), [&](QStringView key) {
-        const QString value = change[key].toString();
+        const QString value = values[key].toString();
         return value.isEmpty()
                    ? u""_s
                    : Wording::plain(
@@ -80,13 +81,14 @@ QString changeClause(const Phrases &phrases, const QJsonObject &change, ChangeDe
     });
 }
 
-QString blamedOnChange(const Phrases &phrases, const QString &clause, const QJsonObject &change, ChangeDetail detail)
+QString blamedOnChange(const Phrases &phrases, const QString &clause, const SuspectedChange &change,
+                       ChangeDetail detail)
 {
     return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}, probably because {change}")},
                        {{"clause", clause}, {"change", changeClause(phrases, change, detail)}});
 }
 
-QString likelyCauseClause(const Phrases &phrases, const QJsonObject &change)
+QString likelyCauseClause(const Phrases &phrases, const SuspectedChange &change)
 {
     return phrases.say({QT_TRANSLATE_NOOP("Wording", "this is probably because {change}")},
                        {{"change", changeClause(phrases, change)}});
@@ -94,9 +96,10 @@ QString likelyCauseClause(const Phrases &phrases, const QJsonObject &change)
 
 Step undoStep(const Phrases &phrases, const Finding &cause)
 {
-    const Finding change{cause.code, cause.severity, {}, cause.evidence[ChangeKey].toObject(), {}};
-    Step step = AdviceContext(phrases, change).step(textsOfChange(change.evidence).undo);
-    if (const QStringList others = namesIn(change.evidence[u"others"]); !others.isEmpty())
+    const SuspectedChange &change = *cause.evidence->change;
+    const Finding values{cause.code, cause.severity, {}, evidenceFrom(toJson(change)), {}};
+    Step step = AdviceContext(phrases, values).step(textsOfChange(change).undo);
+    if (const QStringList &others = *change.others; !others.isEmpty())
         step.text =
             phrases.say({QT_TRANSLATE_NOOP("Wording", "{step} If that does not help, undo the change to {others}.")},
                         {{"step", step.text}, {"others", phrases.list(others, 4)}});

@@ -7,18 +7,15 @@
 
 namespace rollcall {
 
-/// The key of a problem's likely cause in the evidence of its first root. The value has `at` and one of `setting`
-/// (empty: a hidden one), `plugin`, `version` and `restart`; `from`, `to`, `enabled` and `others` where they are known.
-inline constexpr QLatin1StringView ChangeKey("change");
-
 enum class ChangeDetail { Values, Name, ShortName };
 
 /// What happened, such as "plugin x was enabled".
-QString changeClause(const Phrases &phrases, const QJsonObject &change, ChangeDetail detail = ChangeDetail::Values);
+QString changeClause(const Phrases &phrases, const SuspectedChange &change, ChangeDetail detail = ChangeDetail::Values);
 /// `clause`, probably because of the change.
-QString blamedOnChange(const Phrases &phrases, const QString &clause, const QJsonObject &change, ChangeDetail detail);
+QString blamedOnChange(const Phrases &phrases, const QString &clause, const SuspectedChange &change,
+                       ChangeDetail detail);
 /// A clause of its own, to follow that of the finding.
-QString likelyCauseClause(const Phrases &phrases, const QJsonObject &change);
+QString likelyCauseClause(const Phrases &phrases, const SuspectedChange &change);
 Step undoStep(const Phrases &phrases, const Finding &cause);
 
 } // namespace rollcall

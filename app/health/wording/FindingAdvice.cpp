@@ -41,7 +41,7 @@ std::optional<Step> stepOfCause(const KnownCause &cause, const AdviceContext &si
 
 std::optional<Step> stepOfReason(const AdviceContext &situation)
 {
-    const QByteArray advice = partReasonIn(situation.evidence()).value(u"advice").toString().toUtf8();
+    const QByteArray advice = partReasonIn(*situation.finding().evidence).value(u"advice").toString().toUtf8();
     return advice.isEmpty() ? std::nullopt : std::optional(situation.step({advice.constData()}));
 }
 
@@ -145,7 +145,7 @@ std::vector<Step> logAdvice(const Looks &done, const Phrases &phrases, const Fin
     std::vector<Step> steps = curesOf(phrases, known, situation, node);
     // No update cures a setting, the network or a licence.
     const bool isCured =
-        finding.code == Code::LogPluginFailed && !steps.empty() && !partReasonIn(finding.evidence).isEmpty();
+        finding.code == Code::LogPluginFailed && !steps.empty() && !partReasonIn(*finding.evidence).isEmpty();
     const auto add = [&](Code code) {
         for (const StepText &usual : entryOf(code).advice.of(situation)) {
             const std::optional<StepText> fitting =
@@ -185,7 +185,7 @@ std::vector<Step> adviceAfter(const Looks &done, const Phrases &phrases, const F
         return {situation.step({QT_TRANSLATE_NOOP(
             "Wording", "Nothing needs fixing now. If it was not planned, find out what happened at that time.")})};
     std::vector<Step> steps;
-    for (const QByteArray &advice : RestartRisk::of(finding.evidence[PendingMigrationKey].toString()).instead)
+    for (const QByteArray &advice : RestartRisk::of(*finding.evidence->pendingMigration).instead)
         steps.push_back(situation.step({advice.constData()}));
     if (!steps.empty())
         return steps;
@@ -197,13 +197,13 @@ std::vector<Step> adviceAfter(const Looks &done, const Phrases &phrases, const F
         return steps;
     // One node's log cannot tell that the others reach the database.
     const bool isOfSome = finding.code == Code::ComponentFailed && situation.hasPeer() && !situation.isEveryone();
-    if (std::optional<Finding> cause = loggedCause(file, finding.evidence);
+    if (std::optional<Finding> cause = loggedCause(file, *finding.evidence);
         cause && finding.code != Code::PodFailing && !(isOfSome && cause->code == Code::LogDatabaseUnreachable) &&
-        (cause->code == Code::LogStartFailed || cause->evidence.contains(u"known") ||
-         cause->evidence.contains(u"listensOn"))) {
-        cause->evidence.insert(u"shared", isPartToBlame(file, finding));
-        for (const QStringView key : {u"manager", u"driver", u"partAddress", u"partSetting"})
-            cause->evidence.insert(key, finding.evidence[key]);
+        (cause->code == Code::LogStartFailed || cause->evidence->logged.known || cause->evidence->host.listensOn)) {
+        cause->evidence.edit().isShared = isPartToBlame(file, finding);
+        const Evidence::Part &part = finding.evidence->part;
+        cause->evidence.edit().part = {
+            .driver = part.driver, .address = part.address, .setting = part.setting, .manager = part.manager};
         return adviceAfter(done, phrases, *cause);
     }
     if (codeFamilies[std::size_t(finding.code)] == Family::Logs)

@@ -26,7 +26,7 @@ struct SimulatedFault
     std::chrono::minutes length;
     Code code;
     std::vector<TargetId> targets;
-    QJsonObject evidence;
+    Evidence evidence;
     QString lost = {}; ///< an activity, or UserOutcome::Service; empty: users felt nothing
 };
 
@@ -35,7 +35,7 @@ Incident simulatedIncident(const ClusterState &state, SimulatedFault fault)
 {
     const ClusterFile &file = *state.file;
     const QDateTime began = state.startedAt.addSecs(-60 * fault.ago.count());
-    fault.evidence.insert(u"madeUp", true);
+    fault.evidence.details.set({"madeUp", true});
     const Finding cause{fault.code, Severity::Critical, fault.targets, fault.evidence, began};
     const Problem problem = diagnose(file, {cause}).problems.front();
     ProblemStory story = storyOf(state, problem);
@@ -48,7 +48,7 @@ Incident simulatedIncident(const ClusterState &state, SimulatedFault fault)
     incident.code = cause.code;
     incident.evidence = cause.evidence;
     incident.message = Wording().message(file, cause);
-    incident.problem = toJson(file, problem, story);
+    incident.problem = ProblemSummary::of(file, problem, story);
     for (const TargetId id : cause.targets)
         incident.targets << file.targetName(id);
     incident.openedAt = began;
@@ -91,18 +91,28 @@ std::vector<Incident> simulatedIncidents(const ClusterState &state)
          14min,
          Code::NodeUnreachable,
          {node},
-         {{u"kind"_s, u"refused"_s}},
+         {.answer = {.kind = u"refused"_s}},
          file.nodes.size() == 1 ? QString(UserOutcome::Service) : QString()});
     if (file.hasProxy())
-        add({16 * 24h + 310min, 3min, Code::ProxyError, {file.proxyId()}, {{u"status"_s, 502}}, UserOutcome::Service});
+        add({16 * 24h + 310min,
+             3min,
+             Code::ProxyError,
+             {file.proxyId()},
+             {.answer = {.status = 502}},
+             UserOutcome::Service});
     if (activities.contains(u"upload"))
-        add({9 * 24h - 75min, 26min, Code::ComponentFailed, {node}, {{u"component"_s, u"filestore"_s}}, u"upload"_s});
+        add({9 * 24h - 75min,
+             26min,
+             Code::ComponentFailed,
+             {node},
+             {.subject = {.component = u"filestore"_s}},
+             u"upload"_s});
     if (activities.contains(u"post") && !file.database.servers.empty())
         add({27h + 40min, // beyond the time strip, which has no board for it
              6min,
              Code::DatabaseBlocked,
              {file.databaseId(0)},
-             {{u"pid"_s, 4802}, {u"table"_s, u"posts"_s}, {u"session"_s, u"psql"_s}, {u"waitedSeconds"_s, 360}},
+             {.pid = 4802, .details = {{"table", u"posts"_s}, {"session", u"psql"_s}, {"waitedSeconds", 360}}},
              u"post"_s});
     return incidents;
 }

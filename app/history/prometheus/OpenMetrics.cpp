@@ -143,7 +143,7 @@ void addProblems(Exposition &out, const ClusterState &state, const std::vector<M
                  {"code", codeName(problem.cause().code)},
                  {"severity", severityName(problem.severity)},
                  {"node", blamed.mid(0, MostNames).join(u',')},
-                 {"subject", subjectOf(problem.cause())}},
+                 {"subject", problem.cause().evidence->subject.text()}},
                 1);
         const Finding lead = leadOf(problem);
         QStringList targets;
@@ -186,7 +186,7 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
                     {{"code", codeName(finding.code)},
                      {"severity", severityName(finding.severity)},
                      {"node", id.isValid() ? told.file->targetName(id) : QString()},
-                     {"subject", subjectOf(finding)},
+                     {"subject", finding.evidence->subject.text()},
                      {"planned", flag(finding.isPlanned)}},
                     1);
     }
@@ -204,7 +204,7 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
                     {{"code", codeName(incident.code)},
                      {"severity", severityName(incident.severity)},
                      {"node", node},
-                     {"subject", subjectOf(incident.evidence)},
+                     {"subject", incident.evidence->subject.text()},
                      {"root", flag(incident.isRoot())}},
                     double(incident.openedAt.toSecsSinceEpoch()));
     }

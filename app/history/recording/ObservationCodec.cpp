@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/ObservationCodec.h"
 
+#include "health/state/EvidenceJson.h"
 #include "health/wording/ObservationTexts.h"
 #include "history/CborMap.h"
 #include "history/recording/TlsFaultCodec.h"
@@ -227,14 +228,14 @@ QCborMap mapOf(const LogFact &fact)
 {
     MapWriter out;
     out.number("s"_L1, static_cast<int>(fact.status));
-    out.map.insert("findings"_L1, QCborArray::fromJsonArray(fact.findings));
+    out.map.insert("findings"_L1, QCborArray::fromJsonArray(toJson(fact.findings)));
     return out.map;
 }
 
 LogFact logFrom(MapReader &in)
 {
     return {static_cast<LogFact::Status>(in.number("s"_L1, 0, static_cast<int>(LogFact::Status::Failed))),
-            in.list("findings"_L1).toJsonArray()};
+            loggedFindingsFrom(in.list("findings"_L1).toJsonArray())};
 }
 
 template <class Read>

@@ -3,6 +3,7 @@
 #include "history/recording/RecordedPeople.h"
 
 #include "diagnosis/KnownServers.h"
+#include "health/state/EvidenceJson.h"
 #include "redaction/PeopleFilter.h"
 #include "redaction/RedactionStream.h"
 #include "redaction/ServerNames.h"
@@ -160,7 +161,7 @@ QByteArray RecordedPeople::change(const QByteArray &json, QString &verdict)
     const QJsonArray findings = document.isArray() ? document.array() : outline.value(u"findings").toArray();
     for (const QJsonValue finding : findings) {
         if (const std::optional<Code> code = codeFromName(finding[u"code"].toString()))
-            keep(knownServers(*code, finding[u"evidence"].toObject()));
+            keep(knownServers(*code, *evidenceFrom(finding[u"evidence"].toObject())));
     }
     const QJsonArray shown = filteredJson(QJsonArray{findings, verdict}).toArray();
     verdict = shown.at(1).toString();

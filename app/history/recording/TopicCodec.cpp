@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/TopicCodec.h"
 
+#include "health/state/EvidenceJson.h"
+
 #include <array>
 
 namespace rollcall {
@@ -47,8 +49,11 @@ QJsonObject valuesOf(const ProxyFact &fact)
     QJsonObject blocked;
     for (const auto &[node, why] : way.blocked.asKeyValueRange())
         blocked.insert(node, why);
+    QJsonArray faults;
+    for (const EvidencePtr &each : fact.faults)
+        faults.append(evidenceJson(*each));
     QJsonObject json{{u"read"_s, QJsonArray::fromStringList(fact.read)},
-                     {u"faults"_s, fact.faults},
+                     {u"faults"_s, faults},
                      {u"atUrl"_s, QJsonArray::fromStringList(fact.atUrl)},
                      {u"unused"_s, QJsonArray::fromStringList(fact.unused)},
                      {u"usesAll"_s, fact.usesAll},
@@ -70,7 +75,6 @@ ProxyFact proxyFactIn(const QJsonObject &json)
 {
     const QJsonValue way = json[u"way"];
     ProxyFact fact{.read = textsIn(json[u"read"]),
-                   .faults = json[u"faults"].toArray(),
                    .atUrl = textsIn(json[u"atUrl"]),
                    .unused = textsIn(json[u"unused"]),
                    .usesAll = json[u"usesAll"].toBool(),
@@ -83,6 +87,8 @@ ProxyFact proxyFactIn(const QJsonObject &json)
                            .isUnsure = way[u"unsure"].toBool(),
                            .wasSilent = way[u"whileSilent"].toBool()},
                    .reason = json[u"reason"].toString()};
+    for (const QJsonValue each : json[u"faults"].toArray())
+        fact.faults.push_back(evidenceFrom(each.toObject()));
     for (const QString &node : way[u"blocked"].toObject().keys())
         fact.way.blocked.insert(node, way[u"blocked"][node].toString());
     return fact;
@@ -115,7 +121,7 @@ QJsonObject valuesOf(const LogSurveyFact &fact)
     return {{u"status"_s, int(fact.status)},
             {u"missed"_s, fact.hasMissed},
             {u"files"_s, QJsonArray::fromStringList(fact.files)},
-            {u"faults"_s, fact.faults},
+            {u"faults"_s, toJson(fact.faults)},
             {u"outcomes"_s, outcomes},
             {u"errors"_s, fact.errors}};
 }
@@ -125,7 +131,7 @@ LogSurveyFact logSurveyIn(const QJsonObject &json)
     LogSurveyFact fact{.status = LogFact::Status(std::clamp(json[u"status"].toInt(), 0, int(LogFact::Status::Failed))),
                        .hasMissed = json[u"missed"].toBool(),
                        .files = textsIn(json[u"files"]),
-                       .faults = json[u"faults"].toArray(),
+                       .faults = loggedFindingsFrom(json[u"faults"].toArray()),
                        .errors = json[u"errors"].toObject()};
     for (const QJsonValue each : json[u"outcomes"].toArray())
         fact.outcomes.push_back({each[u"activity"].toString(), each[u"from"].toInteger(), each[u"to"].toInteger(),

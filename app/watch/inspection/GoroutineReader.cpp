@@ -28,7 +28,7 @@ bool isAboutHanging(const Finding &finding)
 {
     return finding.code == Code::ErrorsHigh || finding.code == Code::AnswerSlow ||
            ((finding.code == Code::NodeUnreachable || finding.code == Code::ComponentFailed) &&
-            (finding.evidence[u"kind"] == "timeout"_L1 || finding.evidence.contains(u"timeoutMs")));
+            (finding.evidence->answer.kind == "timeout"_L1 || finding.evidence->answer.timeoutMs));
 }
 
 bool runsGo(const TargetState &node)

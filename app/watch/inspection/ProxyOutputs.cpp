@@ -176,15 +176,15 @@ private:
             if (rule.table != proxyKindOf(m_state))
                 continue;
             values.remove(u"logged"_s);
-            std::optional<QJsonObject> found = rule.evidence(valueOf);
+            std::optional<Evidence> found = rule.evidence(valueOf);
             const auto old = m_errors.upper_bound(rule.row[u"withinSeconds"].toInt(-1));
             for (auto error = m_errors.begin(); !found && error != old; ++error) {
                 values[u"logged"_s] = rule.log.match(error->second).captured(1);
                 found = rule.evidence(valueOf);
             }
             if (found) {
-                found->insert(u"rule", rule.id);
-                m_result.faults << *found;
+                found->proxy.rule = rule.id;
+                m_result.faults.emplace_back(*found);
             }
         }
     }

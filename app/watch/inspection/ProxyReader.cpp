@@ -31,7 +31,7 @@ QSet<Code> ProxyReader::symptomsIn(const ClusterState &state) const
     }
     const ProxyWay &way = proxy.facts.proxy.orEmpty().way;
     if (m_hasDoubt || way.isUnsure || !way.blocked.isEmpty() ||
-        std::ranges::any_of(state.findings, [](const Finding &each) { return each.evidence.contains(u"proxyStatus"); }))
+        std::ranges::any_of(state.findings, [](const Finding &each) { return bool(each.evidence->users.proxyStatus); }))
         symptoms.insert(Code::ActivityFailing);
     return symptoms;
 }

@@ -29,7 +29,7 @@ bool haveSameTargets(const ClusterState &a, const ClusterState &b)
 
 bool isSameFinding(const Finding &a, const Finding &b)
 {
-    return a.code == b.code && a.targets == b.targets && subjectOf(a) == subjectOf(b);
+    return a.code == b.code && a.targets == b.targets && a.evidence->subject == b.evidence->subject;
 }
 
 SeriesQuery figuresAt(const ClusterState &state, const QDateTime &utc)

@@ -216,7 +216,7 @@ TEST_F(UsersTest, AnIncidentChartsTheActivitiesOfItsEffects)
     cause.openedAt = clock.utc();
     Incident effect = cause;
     effect.code = Code::ActivityFailing;
-    effect.evidence = {{u"activity"_s, u"post"_s}};
+    effect.evidence = Evidence{.subject = {.activity = u"post"_s}};
     const auto [charted, activities] = IncidentChart::subjectOf({{}, cause, {effect}});
     EXPECT_EQ(activities.targets, QStringList{u"activity:post"_s});
     EXPECT_EQ(trends::chartsAbout(charted, activities).first(), figures::Failed);

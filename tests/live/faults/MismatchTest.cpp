@@ -3,6 +3,7 @@
 // Before 12.1, each node lists the hash of its start, whatever it has loaded since.
 #include "WatchedDemo.h"
 #include "diagnosis/ProblemWording.h"
+#include "health/state/EvidenceJson.h"
 #include "support/PrintTo.h"
 
 #include <gmock/gmock.h>
@@ -42,7 +43,7 @@ TEST_F(Mismatch, AReloadedSettingShowsWithinAMinuteThoughNoHashMoves)
     ASSERT_TRUE(site.runUntil(60s, [this] { return mismatch() != nullptr; }));
     EXPECT_EQ(mismatch()->severity, Severity::Critical);
     EXPECT_EQ(mismatch()->targets, std::vector{TargetId{1}});
-    EXPECT_EQ(mismatch()->evidence[u"keys"], QJsonArray{u"EmailSettings.SMTPServer"_s});
+    EXPECT_EQ(*mismatch()->evidence->compared.keys, QStringList{u"EmailSettings.SMTPServer"_s});
     EXPECT_EQ(site.state().target({0}).configHash, site.state().target({1}).configHash);
     reloadWith(u"other.example.com"_s, {u"node1"_s, u"node3"_s});
     EXPECT_TRUE(site.runUntil(75s, [this] { return site.state().state == State::Ok; }));
@@ -67,7 +68,7 @@ TEST_F(Mismatch, ARestartAfterAChangeOfAllIsOnlyAWarning)
     ASSERT_TRUE(site.demo.perform(DemoCluster::NodeTask::Start, u"node2"_s).ok());
     EXPECT_FALSE(site.runUntil(3min, [this] { return mismatch() && mismatch()->severity == Severity::Critical; }));
     ASSERT_TRUE(mismatch());
-    EXPECT_EQ(mismatch()->evidence[u"mayBeFromStart"], true);
+    EXPECT_EQ(evidenceJson(*mismatch()->evidence)[u"mayBeFromStart"], true);
     EXPECT_EQ(headlineOf(site.state()), u"The configuration hash differs on node2"_s);
 }
 

@@ -415,7 +415,7 @@ private:
         const std::optional<StepAdvice> stall = stallOf(rollout(), m_bench.cluster.clock.utc());
         for (const GuideText &detail : stall ? stall->details : std::vector<GuideText>())
             m_words.expectTrue(detail);
-        return !state().plan->isRollback() && (stall || !soak::holdOf(state()).isEmpty());
+        return !state().plan->isRollback() && (stall || soak::holdOf(state()));
     }
 
     void mend()

@@ -9,6 +9,7 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/Rollout.h"
 #include "guide/rollout/SavedGoroutines.h"
+#include "health/state/EvidenceJson.h"
 #include "health/state/PlannedWorkJson.h"
 #include "ui/models/GuideSections.h"
 #include "watch/replay/Replay.h"
@@ -244,11 +245,11 @@ TEST_P(HeldJournals, AHeldUpgradeStaysOnHold)
     expectResumed(u"held.journal"_s, cluster(), u"node1.soak"_s);
     const QString journal = files.filePath(u"upgrade.journal"_s); // the name that it had
     ASSERT_TRUE(QFile::rename(files.copy(u"held.journal"_s), journal));
-    const QJsonObject hold = workLeftIn(u"held.work.json"_s, cluster()).hold;
+    const QJsonObject hold = evidenceJson(*workLeftIn(u"held.work.json"_s, cluster()).hold);
     EXPECT_EQ(hold[u"failed"].toInt(), release.heldFailures);
     const auto rollout = Rollout::continueFrom(journal, cluster(), clock, {});
     ASSERT_TRUE(rollout.ok());
-    EXPECT_TRUE(holdsAllOf(rollout.value()->expectations().hold, hold));
+    EXPECT_TRUE(holdsAllOf(evidenceJson(*rollout.value()->expectations().hold), hold));
 }
 
 TEST_P(LaterJournals, AnInterruptedUpgradeIsStillPlannedWork)

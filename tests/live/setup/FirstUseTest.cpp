@@ -4,6 +4,7 @@
 // file and no option. Then each job gets its fault, in virtual time.
 #include "commands/DemoConsole.h"
 #include "diagnosis/ProblemWording.h"
+#include "health/state/EvidenceJson.h"
 #include "live/gossip/Namespace.h"
 #include "secrets/SecretVault.h"
 #include "support/GuideMenu.h"
@@ -213,7 +214,7 @@ TEST_P(FirstUse, ALeakHasARateATimeAndItsStacks)
     const auto leak = [this] {
         const ClusterStatePtr now = state();
         const auto found = std::ranges::find(now->findings, Code::GoroutinesRising, &Finding::code);
-        return found == now->findings.end() ? QJsonObject() : found->evidence;
+        return found == now->findings.end() ? QJsonObject() : evidenceJson(*found->evidence);
     };
     ASSERT_TRUE(await(20min, [&] { return leak().contains(u"function"); })) << headline();
     EXPECT_FALSE(await(3min, [&] { return leak()[u"doublingSeconds"].toDouble() <= 0; })) << "it comes and goes";

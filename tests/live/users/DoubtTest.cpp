@@ -36,7 +36,7 @@ TEST(Doubt, AQuietClusterWithoutADatabaseLoginNamesALock)
     EXPECT_THAT(site.transcript(), testing::Not(HasSubstr("RESOLVED")));
     std::string told;
     for (const Incident &each : site.storedIncidents())
-        told += QJsonDocument(each.problem).toJson().toStdString();
+        told += QJsonDocument(toJson(each.problem)).toJson().toStdString();
     EXPECT_THAT(told, testing::AllOf(HasSubstr("pg_blocking_pids"), HasSubstr("database.login")));
 }
 

@@ -229,7 +229,7 @@ private:
         }
         for (const Incident &each : m_site.storedIncidents()) {
             const qint64 from = each.openedAt.toMSecsSinceEpoch();
-            judge(ids.value(from, QString::number(from)), each.problem, {}, from,
+            judge(ids.value(from, QString::number(from)), toJson(each.problem), {}, from,
                   each.closedAt.isValid() ? each.closedAt.toMSecsSinceEpoch() : m_site.now());
         }
         for (const auto &[problem, fault] : faults)

@@ -136,8 +136,10 @@ TEST(Ledger, AClosingMessageSaysWhatShowedThatItIsOver)
 
 TEST(Ledger, WhatWaitsForAPersonReachesAChannelForCriticalProblems)
 {
-    const QJsonObject hold{{u"worse"_s, u"plugins"_s}, {u"plugin"_s, u"calls"_s}, {u"on"_s, QJsonArray{u"app1"_s}}};
-    for (const PlannedWork &work : {PlannedWork{.hold = hold}, PlannedWork{.stop = {{u"why"_s, u"question"_s}}}}) {
+    const Evidence hold{.subject = {.plugin = u"calls"_s},
+                        .work = {.worse = Evidence::Work::Worse::Plugins, .on = QStringList{u"app1"_s}}};
+    for (const PlannedWork &work :
+         {PlannedWork{.hold = hold}, PlannedWork{.stop = Evidence{.details = {{"why", u"question"_s}}}}}) {
         AlertedSite site(3, Severity::Critical);
         site.run(30s);
         site.work = work;

@@ -202,14 +202,16 @@ protected:
     }
     void stopPosts()
     {
-        cluster.add(Code::ActivityFailing, {0, 1, 2},
-                    {{u"activity"_s, u"post"_s}, {u"most"_s, true}, {u"needs"_s, QJsonArray{u"database"_s}}});
+        cluster.add(
+            Code::ActivityFailing, {0, 1, 2},
+            {.subject = {.activity = u"post"_s}, .users = {.doMostFail = true, .needs = QStringList{u"database"_s}}});
     }
     void flap(const QString &reason, bool isOutage)
     {
         // Not on all nodes, which would be an outage by itself.
         cluster.add(Code::ComponentFailed, {0, 1},
-                    {{u"component"_s, u"database"_s}, {u"log"_s, QJsonObject{{u"reason"_s, reason}}}});
+                    {.subject = {.component = u"database"_s},
+                     .log = LoggedFinding{.evidence = Evidence{.said = {.reason = reason}}}});
         if (isOutage)
             stopPosts();
         run(15s);
@@ -317,7 +319,7 @@ TEST_F(OutboxTest, OpenAndWaitingAlertsFollowANewUrlAndANewName)
 
 TEST_F(OutboxTest, NeitherMessageNorQueueNamesAPerson)
 {
-    cluster.add(Code::NodeUnhealthy, {0}, {{u"message"_s, u"no mail to joe@example.com"_s}});
+    cluster.add(Code::NodeUnhealthy, {0}, {.said = {.message = u"no mail to joe@example.com"_s}});
     run(10s);
     ASSERT_EQ(events(), u"opened"_s);
     QFile queue(QDir(folder.filePath(clusterFolder)).entryInfoList({u"*.json"_s}).at(0).filePath());

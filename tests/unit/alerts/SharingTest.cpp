@@ -43,8 +43,9 @@ protected:
     std::unique_ptr<OngoingWork> beginRestart() const
     {
         auto work = OngoingWork::publish(cluster.file, first.workFolder).value();
-        EXPECT_TRUE(work->update(
-            {.works = {{u"app1"_s, clock.utc().addSecs(7200)}}, .isRolling = true, .hold = {{u"node"_s, u"app1"_s}}}));
+        EXPECT_TRUE(work->update({.works = {{u"app1"_s, clock.utc().addSecs(7200)}},
+                                  .isRolling = true,
+                                  .hold = Evidence{.work = {.on = QStringList{u"app1"_s}}}}));
         return work;
     }
 
@@ -138,7 +139,7 @@ TEST_F(Sharing, AGuideThatVanishesExcusesNothingForLong)
     }
     EXPECT_EQ(first.others, SharedWork());
     EXPECT_EQ(second.others.procedures.size(), 1);
-    EXPECT_TRUE(second.others.work.hold.isEmpty());
+    EXPECT_FALSE(second.others.work.hold);
     clock.advance(1min);
     EXPECT_FALSE(excuses(there) || excuses(second));
 }
@@ -211,7 +212,7 @@ TEST(OtherSender, AnEffectStandsForItsCauseButNotForAnotherFault)
 {
     Incident down;
     down.targets = QStringList{u"app1"_s};
-    down.problem[u"activities"] = QJsonArray{u"post"_s};
+    down.problem.activities = QStringList{u"post"_s};
     const auto toldAs = [&down](const QString &severity, const QString &cause) {
         const QJsonObject alert{{u"id"_s, u"7"_s},
                                 {u"severity"_s, severity},

@@ -4,6 +4,7 @@
 #include "bundle/Staging.h"
 #include "bundle/archive/OpenedFiles.h"
 #include "bundle/findings/Judging.h"
+#include "health/state/EvidenceJson.h"
 #include "logs/LogLine.h"
 #include "redaction/Pseudonyms.h"
 
@@ -77,7 +78,7 @@ TEST_F(AnonymousLogs, GiveTheSameFindings)
             QStringList words{finding.name(), QString::number(int(finding.severity)),
                               finding.since.toString(Qt::ISODate)};
             for (const QStringView key : {u"known", u"feature", u"reason", u"count"})
-                words << finding.evidence[key].toVariant().toString();
+                words << evidenceJson(*finding.evidence)[key].toVariant().toString();
             lines << words.join(u' ');
         }
         lines.sort();

@@ -117,7 +117,7 @@ TEST(SupportPacket, InsideOfABundleItOnlyCompletesTheLogs)
     ASSERT_EQ(judgement.findings.size(), 2U);
     const FileFinding *pool = find(judgement.findings, "log.database_pool_exhausted");
     ASSERT_TRUE(pool);
-    EXPECT_EQ(pool->evidence.value("count"_L1).toInt(), 1);
+    EXPECT_EQ(*pool->evidence->count, 1);
     const FileFinding *files = find(judgement.findings, "log.too_many_files");
     ASSERT_TRUE(files);
     EXPECT_EQ(files->nodes, QStringList{u"app2"_s});

@@ -156,26 +156,26 @@ TEST_F(DemoLeakTest, IsAnnouncedBeforeTheThresholdWithATimeThatProvesRight)
     ASSERT_TRUE(m_demo->inject(u"goroutine-leak"_s, u"node2"_s).ok());
 
     TimePoint announcedAt;
-    QJsonObject evidence;
+    EvidencePtr evidence;
     QString sentence;
     const TimePoint began = m_clock.now();
     while (!finding(Code::NodeGoroutinesOverThreshold)) {
         ASSERT_LT(m_clock.now() - began, 30min) << "it never gets there";
         m_clock.advance(5s);
         const Finding *rising = finding(Code::GoroutinesRising);
-        if (!rising || !evidence.isEmpty())
+        if (!rising || evidence)
             continue;
         announcedAt = m_clock.now();
         evidence = rising->evidence;
         sentence = Wording().message(m_watch->file(), *rising);
         EXPECT_EQ(rising->targets, std::vector{TargetId{1}});
     }
-    ASSERT_FALSE(evidence.isEmpty()) << "not announced before it was there";
+    ASSERT_TRUE(evidence) << "not announced before it was there";
     const double took = std::chrono::duration<double>(m_clock.now() - announcedAt).count();
     EXPECT_GT(took, 5 * 60) << "time to do something";
-    EXPECT_GE(took, evidence["earliestSeconds"_L1].toDouble());
-    EXPECT_LE(took, evidence["latestSeconds"_L1].toDouble());
-    EXPECT_NEAR(took, evidence["timeToThreshold"_L1].toDouble(), 0.25 * took);
+    EXPECT_GE(took, *evidence->figures.earliestSeconds);
+    EXPECT_LE(took, evidence->figures.latestSeconds->value_or(0));
+    EXPECT_NEAR(took, *evidence->figures.timeToThreshold, 0.25 * took);
     EXPECT_TRUE(sentence.contains("reach the threshold in about"_L1)) << sentence.toStdString();
 }
 

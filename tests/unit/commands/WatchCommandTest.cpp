@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Finding finding(Code code, int target, const QJsonObject &evidence = {}, Severity severity = Severity::Warning)
+Finding finding(Code code, int target, const Evidence &evidence = {}, Severity severity = Severity::Warning)
 {
     Finding made;
     made.code = code;
@@ -102,16 +102,17 @@ TEST(ChangeBetween, TellsNewResolvedAndUntouched)
 
 TEST(ChangeBetween, NumbersAndTimesAloneAreNoChange)
 {
-    Finding later = finding(Code::GoroutinesRising, 0, {{u"slope"_s, 4.5}, {u"list"_s, QJsonArray{1, u"a"_s}}});
+    Finding later = finding(Code::GoroutinesRising, 0, {.details = {{"slope", 4.5}, {"list", QJsonArray{1, u"a"_s}}}});
     later.since = QDateTime(QDate(2026, 1, 1), QTime(0, 0), Utc);
-    const Finding before = finding(Code::GoroutinesRising, 0, {{u"slope"_s, 3}, {u"list"_s, QJsonArray{2, u"a"_s}}});
+    const Finding before =
+        finding(Code::GoroutinesRising, 0, {.details = {{"slope", 3}, {"list", QJsonArray{2, u"a"_s}}}});
     EXPECT_TRUE(changeBetween(cluster(), {before}, {later}).isEmpty());
 }
 
 TEST(ChangeBetween, OtherWordsOrAnotherSeverityAreAChangeAndNotResolved)
 {
     const Finding before = finding(Code::ConfigMismatch, 0);
-    const Finding withKeys = finding(Code::ConfigMismatch, 0, {{u"keys"_s, QJsonArray{u"A.B"_s}}});
+    const Finding withKeys = finding(Code::ConfigMismatch, 0, {.compared = {.keys = QStringList{u"A.B"_s}}});
     EXPECT_EQ(changeBetween(cluster(), {before}, {withKeys}).changed, std::vector<Finding>{withKeys});
     EXPECT_TRUE(changeBetween(cluster(), {before}, {withKeys}).resolved.empty());
     const Finding worse = finding(Code::ConfigMismatch, 0, {}, Severity::Critical);

@@ -11,46 +11,47 @@ using namespace Qt::StringLiterals;
 namespace rollcall::test {
 namespace {
 
-QJsonObject objectFrom(const char *members)
-{
-    return QJsonDocument::fromJson('{' + QByteArray(members).replace('\'', '"') + '}').object();
-}
-
 TEST(Changes, OneFitsOnlyWhatItCanTouchAndNothingElseExplains)
 {
     using enum ChangeReach::Fit;
     Bench bench(3);
     bench.pingAll();
-    const auto fitOf = [&](Code code, const char *evidence, const char *change) {
-        const Finding finding{code, Severity::Warning, {bench.id(1)}, objectFrom(evidence), bench.utc()};
-        return ChangeReach(*bench.state(), diagnose(bench.file, {finding}).problems.at(0)).fitOf(objectFrom(change));
+    const auto fitOf = [&](Code code, const Evidence &evidence, const SuspectedChange &change) {
+        const Finding finding{code, Severity::Warning, {bench.id(1)}, evidence, bench.utc()};
+        return ChangeReach(*bench.state(), diagnose(bench.file, {finding}).problems.at(0)).fitOf(change);
     };
-    const char *upload = "'activity':'upload'", *size = "'setting':'FileSettings.MaxFileSize'";
-    const char *plugin = "'plugin':'scan','enabled':true";
+    const auto setting = [](const QString &key) { return SuspectedChange{.setting = key}; };
+    const auto of = [](const QString &activity) { return Evidence{.subject = {.activity = activity}}; };
+    const Evidence upload = of(u"upload"_s);
+    const SuspectedChange size = setting(u"FileSettings.MaxFileSize"_s), hidden = setting({});
+    const SuspectedChange plugin{.plugin = u"scan"_s, .isEnabled = true};
     EXPECT_EQ(fitOf(Code::ActivityFailing, upload, size), Narrow);
     EXPECT_EQ(fitOf(Code::ActivityFailing, upload, plugin), Broad);
-    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, "'setting':'PluginSettings.Plugins.a.b.limit'"), Broad);
-    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, "'version':true"), Broad);
-    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, "'plugin':'scan','enabled':false"), None);
-    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, "'setting':'TeamSettings.SiteName'"), None);
-    EXPECT_EQ(fitOf(Code::ActivityFailing, "'activity':'post'", size), None);
-    EXPECT_EQ(fitOf(Code::ActivityFailing, "'activity':'upload','log':{'code':'log.disk_full'}", size), None);
-    EXPECT_EQ(fitOf(Code::ErrorsHigh, "'part':'database'", plugin), None);
-    EXPECT_EQ(fitOf(Code::ProbeFailed, "'probe':'post','symptom':true", plugin), Broad);
-    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, "'setting':'FileSettings.MaxFileSize','from':'9','to':'10'"), None);
+    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, setting(u"PluginSettings.Plugins.a.b.limit"_s)), Broad);
+    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, {.isOfVersion = true}), Broad);
+    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, {.plugin = u"scan"_s, .isEnabled = false}), None);
+    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, setting(u"TeamSettings.SiteName"_s)), None);
+    EXPECT_EQ(fitOf(Code::ActivityFailing, of(u"post"_s), size), None);
+    EXPECT_EQ(fitOf(Code::ActivityFailing, {.subject = upload.subject, .log = LoggedFinding{.code = Code::LogDiskFull}},
+                    size),
+              None);
+    EXPECT_EQ(fitOf(Code::ErrorsHigh, {.part = {.kind = u"database"_s}}, plugin), None);
+    EXPECT_EQ(fitOf(Code::ProbeFailed, {.subject = {.probe = u"post"_s}, .answer = {.isSymptom = true}}, plugin),
+              Broad);
+    EXPECT_EQ(fitOf(Code::ActivityFailing, upload, {.setting = size.setting, .from = u"9"_s, .to = u"10"_s}), None);
     Problem wide;
-    for (const char *activity : {upload, "'activity':'read'"})
-        wide.roots.push_back(
-            {Code::ActivityFailing, Severity::Warning, {bench.id(1)}, objectFrom(activity), bench.utc()});
-    EXPECT_EQ(ChangeReach(*bench.state(), wide).fitOf(objectFrom(size)), None);
-    const char *expired = "'component':'filestore','reason':'certificate'";
-    for (const char *change : {size, plugin, "'setting':'FileSettings.AmazonS3Bucket'", "'setting':''"})
-        EXPECT_EQ(fitOf(Code::ComponentFailed, expired, change), None) << change;
-    EXPECT_EQ(fitOf(Code::ComponentFailed, expired, "'setting':'FileSettings.AmazonS3Endpoint'"), Narrow);
-    EXPECT_EQ(fitOf(Code::ComponentFailed, "'component':'filestore','reason':'denied'", "'setting':''"), Broad);
-    const char *logged = "'logged':'Enable it in NewOption'";
-    EXPECT_EQ(fitOf(Code::LogRepeatedError, logged, "'setting':'NewSettings.NewOption'"), Named);
-    EXPECT_EQ(fitOf(Code::LogRepeatedError, logged, "'setting':'NewSettings.Enable'"), None);
+    for (const Evidence &activity : {upload, of(u"read"_s)})
+        wide.roots.push_back({Code::ActivityFailing, Severity::Warning, {bench.id(1)}, activity, bench.utc()});
+    EXPECT_EQ(ChangeReach(*bench.state(), wide).fitOf(size), None);
+    const Evidence expired{.subject = {.component = u"filestore"_s}, .said = {.reason = u"certificate"_s}};
+    for (const SuspectedChange &change : {size, plugin, setting(u"FileSettings.AmazonS3Bucket"_s), hidden})
+        EXPECT_EQ(fitOf(Code::ComponentFailed, expired, change), None) << bytes(toJson(change)).toStdString();
+    EXPECT_EQ(fitOf(Code::ComponentFailed, expired, setting(u"FileSettings.AmazonS3Endpoint"_s)), Narrow);
+    EXPECT_EQ(fitOf(Code::ComponentFailed, {.subject = expired.subject, .said = {.reason = u"denied"_s}}, hidden),
+              Broad);
+    const Evidence logged{.said = {.logged = u"Enable it in NewOption"_s}};
+    EXPECT_EQ(fitOf(Code::LogRepeatedError, logged, setting(u"NewSettings.NewOption"_s)), Named);
+    EXPECT_EQ(fitOf(Code::LogRepeatedError, logged, setting(u"NewSettings.Enable"_s)), None);
 }
 
 /// The problem of an error that names the setting, which changes between its readings at seconds 570 and 600.
@@ -66,12 +67,13 @@ QJsonObject problemAround(const QString &key, const QString &from, int began, co
         bench.answer(1, u"config"_s, {ConfigFact{{{key, value.toUtf8()}}, {{key, value}}}});
         state = *bench.state();
         if (second > 600)
-            state.findings.push_back(
-                {Code::LogRepeatedError,
-                 Severity::Warning,
-                 {bench.id(1)},
-                 {{u"logged"_s, QString(u"not in "_s + key)}, {u"feature"_s, u"webhooks"_s}, {u"count"_s, 7}},
-                 bench.utc().addSecs(began - second)});
+            state.findings.push_back({Code::LogRepeatedError,
+                                      Severity::Warning,
+                                      {bench.id(1)},
+                                      Evidence{.said = {.logged = QString(u"not in "_s + key)},
+                                               .logged = {.feature = u"webhooks"_s},
+                                               .count = 7},
+                                      bench.utc().addSecs(began - second)});
         tracker.follow(state);
     }
     return toReport(state).value(u"problems")[0].toObject();

@@ -103,14 +103,15 @@ TEST_F(Parts, RedisOfAllNodesAndItsProbeAreOneProblemOfRedis)
 
 TEST_F(Parts, TwoFullPoolsAndTheirGoroutinesAreOneProblem)
 {
-    const auto on = [](Code code, const QJsonObject &evidence) {
+    const auto on = [](Code code, const Evidence &evidence) {
         return Finding{code, Severity::Critical, {TargetId{1}}, evidence, {}};
     };
-    std::vector findings{on(Code::DatabaseConnections, {{u"name"_s, u"master"_s}}),
-                         on(Code::DatabaseConnections, {{u"name"_s, u"replica-0"_s}}),
-                         on(Code::GoroutinesAbovePeers, {}), on(Code::GoroutinesRising, {{u"place"_s, u"pool"_s}})};
+    std::vector findings{on(Code::DatabaseConnections, {.subject = {.name = u"master"_s}}),
+                         on(Code::DatabaseConnections, {.subject = {.name = u"replica-0"_s}}),
+                         on(Code::GoroutinesAbovePeers, {}),
+                         on(Code::GoroutinesRising, {.part = {.place = u"pool"_s}})};
     EXPECT_EQ(diagnose(bench.file, findings).problems.size(), 1U);
-    findings.back().evidence[u"place"] = u"plugin"_s;
+    findings.back().evidence.edit().part.place = u"plugin"_s;
     EXPECT_EQ(diagnose(bench.file, findings).problems.size(), 2U);
 }
 
@@ -158,7 +159,8 @@ TEST_F(Parts, ErrorsAtAReplicasAddressAreTheReplicas)
         return Finding{code,
                        Severity::Warning,
                        {TargetId{1}},
-                       {{u"known"_s, known}, {u"logged"_s, u"dial tcp %1:5432: connection refused"_s.arg(host)}},
+                       Evidence{.said = {.logged = u"dial tcp %1:5432: connection refused"_s.arg(host)},
+                                .logged = {.known = known}},
                        {}};
     };
     for (const QString &host : {u"db1"_s, u"db2"_s}) {
@@ -194,11 +196,10 @@ TEST_F(Parts, TheLogOfAnEarlierFaultDoesNotExplainTheNext)
         read(2, metrics);
     }
     const auto logged = [](const QString &known, const QString &time) {
-        return QJsonObject{{u"code"_s, u"log.repeated_error"_s},
-                           {u"node"_s, u"app2"_s},
-                           {u"role"_s, u"new"_s},
-                           {u"known"_s, known},
-                           {u"last"_s, u"2026-11-20T%1Z"_s.arg(time)}};
+        const QDateTime last = QDateTime::fromString(u"2026-11-20T%1Z"_s.arg(time), Qt::ISODate);
+        return LoggedFinding{.evidence = Evidence{.logged = {.known = known, .last = last}},
+                             .node = u"app2"_s,
+                             .role = LoggedFinding::Role::New};
     };
     bench.answer(2, u"log"_s,
                  {LogFact{LogFact::Status::Read,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ProblemOutline.h"
 #include "base/Utc.h"
+#include "diagnosis/ProblemSummary.h"
 #include "diagnosis/Report.h"
 #include "document/TextWriter.h"
 #include "support/PrintTo.h"
@@ -98,9 +99,9 @@ TEST(ProblemOutline, StoredStepsKeepTheirResultsAndTheirLines)
     story.advice.front().command = u"psql <<END\n\\dp\nEND"_s;
     Problem problem;
     problem.roots.emplace_back();
-    const QJsonObject json = toJson(ClusterFile(), problem, story);
+    const QJsonObject json = toJson(ProblemSummary::of(ClusterFile(), problem, story));
     EXPECT_EQ(json[u"advice"][0][u"text"].toString(), u"List the grants. no row: grant it; a row: go on."_s);
-    EXPECT_EQ(storyFrom(json).advice, story.advice);
+    EXPECT_EQ(problemSummaryFrom(json).story().advice, story.advice);
 }
 
 } // namespace

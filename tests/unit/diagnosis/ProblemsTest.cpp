@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Causes.h"
+#include "diagnosis/ProblemSummary.h"
 #include "diagnosis/ProblemTracker.h"
 #include "unit/health/Bench.h"
 #include <random>
@@ -11,7 +12,7 @@ using namespace std::chrono_literals;
 namespace rollcall::test {
 namespace {
 
-Finding seenAt(int second, Code code, const std::vector<int> &nodes, const QJsonObject &evidence = {})
+Finding seenAt(int second, Code code, const std::vector<int> &nodes, const Evidence &evidence = {})
 {
     Finding finding{
         code, defaultSeverity(code), {}, evidence, QDateTime::fromSecsSinceEpoch(1'800'000'000 + second, Utc)};
@@ -69,8 +70,8 @@ TEST(Problems, WitnessesOfASplitStayGreen)
 TEST(Problems, FailuresOfAllNodesDoNotExplainThePluginLeakOfOne)
 {
     const auto problems = [](const QString &place) {
-        return diagnose(Bench(3).file, {seenAt(0, Code::ErrorsHigh, {1, 2, 3}, {{u"everywhere"_s, true}}),
-                                        seenAt(0, Code::GoroutinesAbovePeers, {2}, {{u"place"_s, place}})})
+        return diagnose(Bench(3).file, {seenAt(0, Code::ErrorsHigh, {1, 2, 3}, {.users = {.failEverywhere = true}}),
+                                        seenAt(0, Code::GoroutinesAbovePeers, {2}, {.part = {.place = place}})})
             .problems.size();
     };
     EXPECT_EQ(problems(u"plugin"_s), 2U);
@@ -132,10 +133,11 @@ TEST(Problems, NoFindingsHideEachOther)
         std::vector<Finding> findings;
         for (int i = 0; i < 6; ++i) {
             const int node = int(random() % 4);
-            QJsonArray by{file.targetName(TargetId{(node + 1) % 3}), file.targetName(TargetId{(node + 2) % 3})};
-            by.removeAt(qsizetype(random() % 3));
+            QStringList by{file.targetName(TargetId{(node + 1) % 3}), file.targetName(TargetId{(node + 2) % 3})};
+            if (const auto gone = qsizetype(random() % 3); gone < by.size())
+                by.removeAt(gone);
             findings.push_back(seenAt(0, codes[random() % codes.size()], {node + 1},
-                                      {{u"by"_s, by}, {u"probes"_s, QJsonArray{u"ping"_s}}}));
+                                      {.answer = {.probes = QStringList{u"ping"_s}}, .links = {.reportedBy = by}}));
         }
         const Causes causes(file, findings);
         const Finding *cause = &findings.front();
@@ -161,10 +163,10 @@ TEST(Problems, ANodeWhosePortWasTakenNeverTurnsOk)
         const QString told = bench.told();
         EXPECT_GE(stableOf(*bench.lastTold).state, State::Warning) << told.toStdString();
     }
-    const QJsonObject logged{
-        {u"code"_s, u"log.port_taken"_s}, {u"known"_s, u"port"_s},
-        {u"node"_s, u"app2"_s},           {u"role"_s, u"new"_s},
-        {u"severity"_s, u"critical"_s},   {u"logged"_s, u"listen tcp :8065: bind: address already in use"_s}};
+    const LoggedFinding logged{Code::LogPortTaken, Severity::Critical,
+                               Evidence{.said = {.logged = u"listen tcp :8065: bind: address already in use"_s},
+                                        .logged = {.known = u"port"_s}},
+                               u"app2"_s, LoggedFinding::Role::New};
     bench.answer(2, u"logs"_s, {LogFact{LogFact::Status::Read, {logged}}});
     EXPECT_EQ(headlineOf(*bench.state()), u"app2 cannot start: another program has port 8065"_s);
 }
@@ -201,7 +203,7 @@ TEST(Problems, OneKeepsItsIdAndItsChangesWhenItsCauseBecomesClearer)
     EXPECT_EQ(later.value(u"id"), first.value(u"id"));
     EXPECT_EQ(later.value(u"since"), first.value(u"since"));
     QStringList changes;
-    for (const ChangeLine &change : storyFrom(later).changes)
+    for (const ChangeLine &change : problemSummaryFrom(later).story().changes)
         changes << change.text;
     const QString late = u" (seen then; it may be up to 24 min older)"_s;
     EXPECT_EQ(changes, (QStringList{u"app1, app2 and app3: version 10.2.0 became 10.3.0"_s,

@@ -10,6 +10,7 @@
 #include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
 #include "guide/run/RunListing.h"
+#include "health/state/EvidenceJson.h"
 
 #include <QUuid>
 #include <gmock/gmock.h>
@@ -122,7 +123,7 @@ TEST_F(GoAheadTest, DoesNotAnswerForUsersWhomNobodySaw)
     pass(10);
     ASSERT_EQ(stop(), Stop::Question);
     EXPECT_EQ(step(), u"app1.soak"_s);
-    EXPECT_EQ(evidenceOf(*run->stop(), *bench.rollout).value(u"why").toString(), u"question"_s);
+    EXPECT_EQ(evidenceJson(*evidenceOf(*run->stop(), *bench.rollout))[u"why"].toString(), u"question"_s);
     ASSERT_TRUE(bench.rollout->confirm(u"app1.soak.no-worse"_s));
     go();
     EXPECT_EQ(step(), u"app2.soak"_s);
@@ -191,7 +192,7 @@ TEST_F(GoAheadTest, WhatBecomesUnseenLaterIsAsked)
     EXPECT_EQ(stop(), Stop::Question);
     EXPECT_EQ(step(), u"app1.drain"_s);
     pass(3);
-    EXPECT_EQ(evidenceOf(*run->stop(), *bench.rollout)[u"why"].toString(), u"question"_s);
+    EXPECT_EQ(evidenceJson(*evidenceOf(*run->stop(), *bench.rollout))[u"why"].toString(), u"question"_s);
     ASSERT_TRUE(bench.rollout->confirm(QString(bench.rollout->question()->gate.id)));
     go(u"app1.soak"_s);
     EXPECT_EQ(step(), u"app1.soak"_s);
@@ -313,7 +314,7 @@ TEST_F(GoAheadTest, AHoldDrainsTheNodeAndGoesNoFurther)
     pass(30);
     EXPECT_EQ(ran.last(), u"hold1.app1.drain"_s);
     EXPECT_EQ(usersNow(*bench.rollout).english(), u"Users are served by app2 and app3."_s);
-    EXPECT_TRUE(evidenceOf(*run->stop(), *bench.rollout).isEmpty()) << "the hold has its own alert";
+    EXPECT_FALSE(evidenceOf(*run->stop(), *bench.rollout)) << "the hold has its own alert";
 }
 
 TEST_F(GoAheadTest, AHoldLeavesTheNodeInIfNoOtherCanServe)
@@ -453,7 +454,7 @@ TEST_F(GoAheadAlone, ALongCopyRaisesAnAlertAndGoesOn)
     bench.cluster.clock.advance(file.rules->upgradeLimit);
     pass(1);
     ASSERT_EQ(stop(), Stop::Slow);
-    EXPECT_EQ(evidenceOf(*run->stop(), *bench.rollout)[u"why"].toString(), u"slow"_s);
+    EXPECT_EQ(evidenceJson(*evidenceOf(*run->stop(), *bench.rollout))[u"why"].toString(), u"slow"_s);
     CommandRun copy = state().runs.back();
     copy.status = RunStatus::Exited;
     ASSERT_TRUE(bench.rollout->recordRun(copy));

@@ -25,7 +25,7 @@ protected:
             cluster.sweep();
     }
     static bool isUpgraded(const Server &node) { return node.version != u"10.11.2"; }
-    bool isHeld() const { return !soak::holdOf(rollout->state()).isEmpty(); }
+    bool isHeld() const { return bool(soak::holdOf(rollout->state())); }
     /// The step and the reason; empty if the procedure came to its end.
     std::string walk()
     {
@@ -167,7 +167,7 @@ TEST_P(HoldByAccessLog, ComesWithin30SecondsIfANodeFailsEveryRequest)
         comparison.observe(first, {{u"app1"_s}}, {});
         for (std::size_t i = 0; i < failing.size(); ++i) {
             comparison.observe(read(failing[i] / nodes), {{u"app1"_s}}, {});
-            if (!comparison.regression().isEmpty())
+            if (comparison.regression())
                 return int(15 * (i + 1));
         }
         return 0;

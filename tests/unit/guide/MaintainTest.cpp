@@ -266,7 +266,7 @@ TEST_F(Maintain, ASingleNodeIsComparedWithTheOthers)
     ASSERT_TRUE(bench.reach(u"app1.own-work"_s));
     install(u"10.11.3"_s);
     EXPECT_EQ(stepAfter(14), u"app1.soak");
-    EXPECT_EQ(soak::holdOf(bench.rollout->state()).value(u"activity").toString(), u"upload");
+    EXPECT_EQ(*soak::holdOf(bench.rollout->state())->subject.activity, u"upload");
     EXPECT_EQ(bench.rollout->trial()->sides().unchanged, QStringList{u"app2"_s});
 }
 

@@ -264,11 +264,11 @@ TEST(Rollback, AFailedStartIsOneStoryFromItsRemedyToTheReport)
                                      [](const GateStatus &each) { return !each.isEntry && each.passes(); }));
 
     auto explained = std::make_shared<ClusterState>(*seen);
-    explained->findings.at(0).evidence[u"log"] = QJsonObject{{u"code"_s, u"log.start_failed"_s},
-                                                             {u"node"_s, u"app2"_s},
-                                                             {u"role"_s, u"end"_s},
-                                                             {u"known"_s, u"config-owner"_s},
-                                                             {u"logged"_s, u"denied"_s}};
+    explained->findings.at(0).evidence.edit().log =
+        LoggedFinding{.code = Code::LogStartFailed,
+                      .evidence = Evidence{.said = {.logged = u"denied"_s}, .logged = {.known = u"config-owner"_s}},
+                      .node = u"app2"_s,
+                      .role = LoggedFinding::Role::End};
     bench.show(explained);
     const StepAdvice stall = stallOf(*bench.rollout, seen->utc).value_or(StepAdvice());
     EXPECT_THAT(joined(stall.details), HasSubstr("app2 cannot start: the server has no permission to read"));
@@ -295,7 +295,7 @@ TEST(Rollback, AFailedStartIsOneStoryFromItsRemedyToTheReport)
     for (int i = 0; i < 20 && !bench.cluster.nodes[1].isRunning; ++i) {
         bench.turn();
         EXPECT_EQ(seen->state, State::Warning);
-        EXPECT_FALSE(seen->findings.at(0).evidence.contains(u"stalled"));
+        EXPECT_FALSE(seen->findings.at(0).evidence->work.isStalled);
     }
     const Milliseconds away(stoppedAt.msecsTo(seen->utc));
     ASSERT_TRUE(bench.run());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Upgrades of three nodes under seeded traffic. tests/README.md describes it.
 #include "guide/soak/Comparison.h"
+#include "health/state/EvidenceJson.h"
 #include "health/tracking/CounterReader.h"
 
 #include <QJsonDocument>
@@ -38,14 +39,14 @@ public:
                 comparison.observe(round(15), sides, {});
                 why = comparison.regression();
                 heldAfter = seconds;
-                if (!why.isEmpty())
+                if (why)
                     return 3 - int(unchanged.size());
             }
         }
         return 0;
     }
 
-    QJsonObject why;
+    EvidencePtr why;
     int heldAfter = 0; ///< seconds on that node
 
 private:
@@ -145,7 +146,8 @@ TEST(SeededSoak, AtMostOneOf200GoodUpgradesIsHeld)
     for (unsigned seed = first; seed < first + 200; ++seed) {
         SeededUpgrade upgrade(seed, std::array{0.05, 0.3, 2.0, 10.0, 100.0}[seed % 5], SeededUpgrade::Flaw::None);
         if (upgrade.heldAt() > 0)
-            held << QByteArray::number(seed) + QJsonDocument(upgrade.why).toJson(QJsonDocument::Compact) + '\n';
+            held << QByteArray::number(seed) +
+                        QJsonDocument(evidenceJson(*upgrade.why)).toJson(QJsonDocument::Compact) + '\n';
     }
     std::cout << held.size() << " of 200 held\n" << held.join().toStdString();
     EXPECT_LE(held.size(), 1);

@@ -46,7 +46,7 @@ TEST(Advice, ASplitRestartsTheSmallerSide)
     Finding finding;
     finding.code = Code::ClusterSplit;
     finding.targets = {TargetId{0}, TargetId{1}, TargetId{2}};
-    finding.evidence = {{u"islands"_s, QJsonArray{QJsonArray{u"app1"_s, u"app2"_s}, QJsonArray{u"app3"_s}}}};
+    finding.evidence = Evidence{.links = {.islands = QList<QStringList>{{u"app1"_s, u"app2"_s}, {u"app3"_s}}}};
     const std::vector<Step> steps = stepsOf(u"mattermost"_s, finding, test::sampleFile());
     EXPECT_EQ(steps.front().host, u"app1"_s);
     EXPECT_EQ(steps.back().host, u"app3"_s);
@@ -58,7 +58,8 @@ TEST(Advice, FitsThePlaceOfAnUnreadableSecret)
         Finding finding;
         finding.code = Code::SecretUnreadable;
         finding.targets = {TargetId{0}};
-        finding.evidence = {{u"kind"_s, kind}, {u"name"_s, u"chat"_s}, {u"reason"_s, reason}};
+        finding.evidence =
+            Evidence{.subject = {.name = u"chat"_s}, .answer = {.kind = kind}, .said = {.reason = reason}};
         return firstOf(stepsOf(u"mattermost"_s, finding, test::sampleFile())).text;
     };
     EXPECT_EQ(adviceOn(u"env"_s, u"missing"_s), u"Set the variable chat before Rollcall starts."_s);
@@ -72,9 +73,10 @@ TEST(Advice, NeverUpgradesTheNodeThatIsAhead)
         Finding finding;
         finding.code = Code::VersionMismatch;
         finding.targets = {TargetId{0}};
-        finding.evidence = {{u"majority"_s, u"10.9.0"_s},
-                            {u"versions"_s, QJsonObject{{odd, QJsonArray{u"app1"_s}},
-                                                        {u"10.9.0"_s, QJsonArray{u"app2"_s, u"app3"_s}}}}};
+        finding.evidence =
+            Evidence{.compared = {.versions = Evidence::Compared::Groups{{odd, {u"app1"_s}},
+                                                                         {u"10.9.0"_s, {u"app2"_s, u"app3"_s}}},
+                                  .majority = std::optional(u"10.9.0"_s)}};
         const Step step = firstOf(stepsOf(u"mattermost"_s, finding, test::sampleFile()));
         return QString(step.text + step.results);
     };
@@ -89,7 +91,7 @@ TEST(Advice, EverySampleHasOneToThreeStepsWithNothingLeftOpen)
     QString all;
     for (const auto &[product, finding] : test::findingSamples()) {
         const std::string code =
-            codeName(finding.code).toStdString() + " " + test::bytes(finding.evidence).toStdString();
+            codeName(finding.code).toStdString() + " " + test::bytes(evidenceJson(*finding.evidence)).toStdString();
         const std::vector<Step> steps = stepsOf(product, finding, test::sampleFile());
         EXPECT_TRUE(!steps.empty() && steps.size() <= 3) << code;
         for (const Step &step : steps) {
@@ -134,7 +136,8 @@ TEST(Advice, NamesFromElsewhereRunNothing)
         file.nodes[0].name = evil;
         for (auto [product, finding] : test::findingSamples()) {
             // Every text that a node may have said.
-            for (auto entry = finding.evidence.begin(); entry != finding.evidence.end(); ++entry) {
+            QJsonObject said = evidenceJson(*finding.evidence);
+            for (auto entry = said.begin(); entry != said.end(); ++entry) {
                 static const QStringList Choosing{u"kind"_s, u"shape"_s, u"lists"_s, u"source"_s, u"known"_s};
                 if (entry->isString() && !Choosing.contains(entry.key()))
                     *entry = evil;
@@ -143,6 +146,7 @@ TEST(Advice, NamesFromElsewhereRunNothing)
                 else if (entry.key() == u"member"_s)
                     *entry = QJsonObject{{u"address"_s, evil}};
             }
+            finding.evidence = evidenceFrom(said);
             for (const Step &step : stepsOf(product, finding, file)) {
                 if (!step.command.isEmpty())
                     all += u"( "_s + step.command + u"\n) </dev/null >/dev/null 2>&1\n"_s;
@@ -158,16 +162,16 @@ TEST(Advice, NamesFromElsewhereRunNothing)
 TEST(Advice, GoesByTheKindOfFailure)
 {
     const ClusterFile file = test::sampleFile();
-    const auto commandOf = [&file](const QJsonObject &evidence,
-                                   std::vector<TargetId> nodes = {TargetId{1}}) -> QString {
+    const auto commandOf = [&file](const QString &kind, std::vector<TargetId> nodes = {TargetId{1}}) -> QString {
+        const Evidence evidence{.answer = {.kind = kind}};
         const auto steps =
             stepsOf(u"mattermost"_s, {Code::NodeUnreachable, Severity::Critical, nodes, evidence, {}}, file);
         return firstOf(steps).host + u"$ "_s + firstOf(steps).command;
     };
-    EXPECT_TRUE(commandOf({{u"kind"_s, u"refused"_s}}).startsWith(u"app2$ systemctl show mattermost -p "_s));
-    EXPECT_TRUE(commandOf({{u"kind"_s, u"timeout"_s}}).endsWith(u" http://10.0.0.2:8065/api/v4/system/ping"_s));
-    EXPECT_EQ(commandOf({{u"kind"_s, u"dns"_s}}), u"$ getent ahosts 10.0.0.2"_s);
-    EXPECT_EQ(commandOf({{u"kind"_s, u"timeout"_s}}, {TargetId{0}, TargetId{1}, TargetId{2}, TargetId{3}}),
+    EXPECT_TRUE(commandOf(u"refused"_s).startsWith(u"app2$ systemctl show mattermost -p "_s));
+    EXPECT_TRUE(commandOf(u"timeout"_s).endsWith(u" http://10.0.0.2:8065/api/v4/system/ping"_s));
+    EXPECT_EQ(commandOf(u"dns"_s), u"$ getent ahosts 10.0.0.2"_s);
+    EXPECT_EQ(commandOf(u"timeout"_s, {TargetId{0}, TargetId{1}, TargetId{2}, TargetId{3}}),
               u"$ timeout 2 getent ahosts chat.example.com >/dev/null && "
               "{ timeout 5 bash -c '</dev/tcp/$0/$1' chat.example.com 443; echo $?; } || echo DNS problem"_s)
         << "all at once: the way there first";
@@ -179,7 +183,8 @@ TEST(Advice, APortTestTellsASlowNameFromAFirewall)
         ClusterFile file = test::sampleFile();
         file.publicUrl = QUrl(publicUrl);
         const std::vector<TargetId> all{TargetId{0}, TargetId{1}, TargetId{2}, TargetId{3}};
-        const Finding silent{Code::NodeUnreachable, Severity::Critical, all, {{u"kind"_s, u"timeout"_s}}, {}};
+        const Finding silent{
+            Code::NodeUnreachable, Severity::Critical, all, Evidence{.answer = {.kind = u"timeout"_s}}, {}};
         return firstOf(stepsOf(u"mattermost"_s, silent, file)).command;
     };
     const QTemporaryDir folder;
@@ -197,7 +202,7 @@ TEST(Advice, APortTestTellsASlowNameFromAFirewall)
 TEST(Advice, ADatabaseThatOnlyOneNodeMissesIsAboutThatNode)
 {
     const ClusterFile file = test::sampleFile();
-    const QJsonObject evidence{{u"component"_s, u"database"_s}};
+    const Evidence evidence{.subject = {.component = u"database"_s}};
     const auto one =
         stepsOf(u"mattermost"_s, {Code::ComponentFailed, Severity::Critical, {TargetId{0}}, evidence, {}}, file);
     EXPECT_EQ(firstOf(one).host, u"app1"_s);
@@ -213,14 +218,14 @@ TEST(Advice, GoesByTheWayOfInstallation)
     ClusterFile file = test::sampleFile();
     file.nodes[0].install = InstallSettings{InstallSettings::Kind::Docker, {}, u"mm-1"_s};
     file.install = InstallSettings{{}, u"/srv/mm"_s, u"mm"_s};
-    const auto commandsOf = [&file](Code code, int node, const QJsonObject &evidence) {
+    const auto commandsOf = [&file](Code code, int node, const Evidence &evidence) {
         QStringList commands;
         for (const Step &step :
              stepsOf(u"mattermost"_s, {code, Severity::Critical, {TargetId{node}}, evidence, {}}, file))
             commands << step.command;
         return commands;
     };
-    const QJsonObject refused{{u"kind"_s, u"refused"_s}};
+    const Evidence refused{.answer = {.kind = u"refused"_s}};
     EXPECT_EQ(commandsOf(Code::NodeUnreachable, 0, refused).back(),
               u"sudo docker logs --tail 500 mm-1 2>&1 &>app1.log"_s);
     EXPECT_EQ(commandsOf(Code::NodeUnreachable, 1, refused)[1],
@@ -262,12 +267,13 @@ TEST(Advice, TakesNoNodeOutIfTheFileStoreFailsForAll)
 {
     ClusterFile file = test::sampleFile();
     file.nodes.resize(2);
-    const QJsonObject logged{
-        {u"code"_s, u"log.filestore_failed"_s}, {u"node"_s, u"app1"_s}, {u"known"_s, u"file-store"_s}};
+    const LoggedFinding logged{.code = Code::LogFilestoreFailed,
+                               .evidence = Evidence{.logged = {.known = u"file-store"_s}},
+                               .node = u"app1"_s};
     Finding failed{Code::ComponentFailed,
                    Severity::Critical,
                    {TargetId{0}},
-                   {{u"component"_s, u"filestore"_s}, {u"log"_s, logged}},
+                   Evidence{.subject = {.component = u"filestore"_s}, .log = logged},
                    {}};
     EXPECT_TRUE(firstOf(stepsOf(u"mattermost"_s, failed, file)).text.startsWith(u"Take app1 out"));
     failed.targets.push_back(TargetId{1});
@@ -283,7 +289,7 @@ TEST(Advice, NeedsNoShellOnTheDatabaseOfACloud)
     for (auto [product, finding] : test::findingSamples()) {
         if (familyOf(finding.code) != Family::Database)
             continue;
-        finding.evidence.insert(u"manager"_s, u"Amazon RDS"_s);
+        finding.evidence.edit().part.manager = u"Amazon RDS"_s;
         finding.targets = {file.databaseId(0)};
         for (const Step &step : stepsOf(product, finding, file)) {
             EXPECT_FALSE(step.command.contains(u"sudo") || step.command.contains(u"df -P")) << qPrintable(step.command);

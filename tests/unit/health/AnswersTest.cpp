@@ -134,7 +134,8 @@ TEST(Answers, MissingMetricsAreInfo)
     bench.fail(1, NetFailure::Refused, u"metrics"_s);
     bench.observe(2, u"metrics"_s, bench.outcome(Outcome::Kind::Absent, 404));
     EXPECT_EQ(bench.findings(), lines("info metrics.unavailable app1", "info metrics.unavailable app2"));
-    EXPECT_EQ(bytes(bench.evaluation.findings[0].evidence), R"({"endpoint":"GET /metrics","kind":"refused"})");
+    EXPECT_EQ(bytes(evidenceJson(*bench.evaluation.findings[0].evidence)),
+              R"({"endpoint":"GET /metrics","kind":"refused"})");
     EXPECT_EQ(bench.evaluation.state, State::Ok);
     bench.goroutines(1, 400);
     bench.goroutines(2, 400);

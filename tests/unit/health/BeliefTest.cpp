@@ -159,9 +159,9 @@ Finding splitOf(const Pattern &pattern, BeliefSource source)
     return finding ? *finding : Finding{};
 }
 
-QJsonArray namesOf(const std::vector<TargetId> &nodes)
+QStringList namesOf(const std::vector<TargetId> &nodes)
 {
-    QJsonArray names;
+    QStringList names;
     for (const TargetId id : nodes)
         names.append(u"app%1"_s.arg(id.value + 1));
     return names;
@@ -175,20 +175,19 @@ TEST(Belief, TheFindingNamesTheIslandsAndLinksOfEachPatternByBothSources)
             for (unsigned n = 0; n < count; ++n) {
                 const Pattern pattern = Pattern::number(nodes, n);
                 const Finding finding = splitOf(pattern, source);
-                QJsonArray islands;
+                QList<QStringList> islands;
                 for (const auto &island : pattern.islands())
                     islands.append(namesOf(island));
-                QJsonArray missing;
+                QList<Evidence::Links::Link> missing;
                 for (const MissingLink &link : pattern.missing())
-                    missing.append(QJsonObject{{u"from"_s, u"app%1"_s.arg(link.from.value + 1)},
-                                               {u"to"_s, u"app%1"_s.arg(link.to.value + 1)}});
+                    missing.append({u"app%1"_s.arg(link.from.value + 1), u"app%1"_s.arg(link.to.value + 1)});
                 if (pattern.missing().empty()) {
                     EXPECT_NE(finding.code, Code::ClusterSplit);
                     continue;
                 }
                 ASSERT_EQ(finding.code, Code::ClusterSplit) << nodes << " nodes, pattern " << n;
-                ASSERT_EQ(finding.evidence.value("islands"_L1).toArray(), islands) << nodes << ", pattern " << n;
-                ASSERT_EQ(finding.evidence.value("missing"_L1).toArray(), missing) << nodes << ", pattern " << n;
+                ASSERT_EQ(*finding.evidence->links.islands, islands) << nodes << ", pattern " << n;
+                ASSERT_EQ(*finding.evidence->links.missing, missing) << nodes << ", pattern " << n;
             }
         }
     }

@@ -9,6 +9,7 @@
 #include "diagnosis/VerdictWording.h"
 #include "health/Evaluator.h"
 #include "health/StateBuilder.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/Wording.h"
 #include "support/PrintTo.h"
 
@@ -199,6 +200,9 @@ public:
     {
         evaluation = evaluator().evaluate(now(), utc());
         spareWitnesses(file, evaluation);
+        for (const Finding &each : evaluation.findings)
+            EXPECT_TRUE(evidenceFrom(evidenceJson(*each.evidence)) == each.evidence)
+                << "as stored: " << qPrintable(line(each));
         return evaluation;
     }
     /// `severity code nodes`, one for each finding, in the order of the list.
@@ -228,7 +232,7 @@ public:
     QJsonObject evidence(Code code) const
     {
         const Finding *finding = find(code);
-        return finding ? finding->evidence : QJsonObject{{QStringLiteral("absent"), codeName(code)}};
+        return finding ? evidenceJson(*finding->evidence) : QJsonObject{{QStringLiteral("absent"), codeName(code)}};
     }
     State stateOf(int node) const { return evaluation.targetStates[id(node).index()]; }
     ClusterStatePtr state()

@@ -19,10 +19,10 @@ namespace {
 using namespace Qt::StringLiterals;
 
 /// What only an argument leaves behind that nobody gave.
-bool hasGap(const QString &text, const QJsonObject &evidence)
+bool hasGap(const QString &text, const EvidencePtr &evidence)
 {
     static const QRegularExpression gap(u"\\{[A-Za-z]+\\}|%[1-9n]"_s);
-    const QString given = QString::fromUtf8(QJsonDocument(evidence).toJson());
+    const QString given = QString::fromUtf8(QJsonDocument(evidenceJson(*evidence)).toJson());
     for (auto it = gap.globalMatch(text); it.hasNext();) {
         if (!given.contains(it.next().captured()))
             return true;
@@ -36,7 +36,7 @@ TEST(Catalogue, EveryCodeHasASentenceAndAShortForm)
     for (const auto &[product, finding] : test::findingSamples()) {
         const ClusterFile file = test::sampleFile(product);
         const std::string code =
-            codeName(finding.code).toStdString() + " " + test::bytes(finding.evidence).toStdString();
+            codeName(finding.code).toStdString() + " " + test::bytes(evidenceJson(*finding.evidence)).toStdString();
         seen.insert(finding.code);
         const QString message = Wording().message(file, finding);
         EXPECT_TRUE((message.endsWith(u'.') || message.endsWith(u'=')) && message.size() > 10)
@@ -135,26 +135,28 @@ TEST(Catalogue, SentencesSayWhatWasSeen)
 {
     ClusterFile file = test::sampleFile();
     file.nodes.resize(3);
-    const auto told = [&file](Code code, std::vector<TargetId> nodes, const QJsonObject &evidence) {
+    const auto told = [&file](Code code, std::vector<TargetId> nodes, const Evidence &evidence) {
         return Wording().message(file, {code, Severity::Warning, std::move(nodes), evidence, {}});
     };
-    const auto offsets = [](const QJsonObject &nodes) { return QJsonObject{{u"offsetsMs"_s, nodes}}; };
+    const auto offsets = [](const QJsonObject &nodes) { return Evidence{.details = {{"offsetsMs", nodes}}}; };
     EXPECT_EQ(told(Code::ClockSkew, {TargetId{0}}, offsets({{u"app1"_s, -7199000}})),
               u"The clock of app1 is off by 2 h, as with a wrong time zone."_s);
     EXPECT_EQ(told(Code::ClockSkew, {TargetId{0}, TargetId{1}}, offsets({{u"app1"_s, 3600000}, {u"app2"_s, -3600000}})),
               u"The clocks of app1 and app2 are 2 h apart, as with a wrong time zone."_s);
-    const QJsonArray endpoints{u"GET /api/v4/system/ping"_s};
+    const QStringList endpoints{u"GET /api/v4/system/ping"_s};
     EXPECT_EQ(told(Code::AnswerUnexpected, {TargetId{0}},
-                   {{u"endpoints"_s, endpoints}, {u"status"_s, 301}, {u"redirectTo"_s, u"https://chat.example.com"_s}}),
+                   {.answer = {.status = 301, .endpoints = endpoints},
+                    .details = {{"redirectTo", u"https://chat.example.com"_s}}}),
               u"app1 redirects GET /api/v4/system/ping to https://chat.example.com."_s);
     EXPECT_EQ(
-        told(Code::AnswerUnexpected, {TargetId{0}}, {{u"endpoints"_s, endpoints}, {u"firstBytes"_s, u"<html>"_s}}),
+        told(Code::AnswerUnexpected, {TargetId{0}},
+             {.answer = {.endpoints = endpoints}, .details = {{"firstBytes", u"<html>"_s}}}),
         u"app1 answers with a web page to GET /api/v4/system/ping: a login page or another program may be in the way."_s);
     EXPECT_EQ(told(Code::PluginMismatch, {TargetId{2}},
-                   {{u"plugin"_s, u"playbooks"_s},
-                    {u"versions"_s, QJsonObject{{u"1.39.0"_s, QJsonArray{u"app3"_s}},
-                                                {u"1.40.1"_s, QJsonArray{u"app1"_s, u"app2"_s}}}},
-                    {u"majority"_s, u"1.40.1"_s}}),
+                   {.subject = {.plugin = u"playbooks"_s},
+                    .compared = {.versions = Evidence::Compared::Groups{{u"1.39.0"_s, {u"app3"_s}},
+                                                                        {u"1.40.1"_s, {u"app1"_s, u"app2"_s}}},
+                                 .majority = std::optional(u"1.40.1"_s)}}),
               u"Plugin playbooks has different versions: 1.39.0 on app3 and 1.40.1 on the other two."_s);
 }
 

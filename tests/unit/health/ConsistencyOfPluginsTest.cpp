@@ -33,9 +33,9 @@ TEST(Plugin, DiffersByVersionOrState)
     bench.answer(1, u"plugins.statuses"_s, {fact});
     EXPECT_EQ(bench.findings(),
               lines("warning plugin.failed app3", "warning plugin.mismatch app1", "warning plugin.mismatch app3"));
-    EXPECT_EQ(bytes(bench.evaluation.findings[1].evidence),
+    EXPECT_EQ(bytes(evidenceJson(*bench.evaluation.findings[1].evidence)),
               R"({"majority":"4.0.0","plugin":"com.jira","versions":{"3.9.0":["app1"],"4.0.0":["app2","app3"]}})");
-    EXPECT_EQ(bytes(bench.evaluation.findings[2].evidence),
+    EXPECT_EQ(bytes(evidenceJson(*bench.evaluation.findings[2].evidence)),
               R"({"byFailure":true,"majority":"2","plugin":"com.zoom","states":{"2":["app1","app2"],"3":["app3"]}})");
 }
 

@@ -45,8 +45,8 @@ TEST(Illness, TwoComponentsAreTwoFindings)
     Bench bench(1);
     bench.answer(1, u"ping.enhanced"_s, {deep(false, {{u"filestore"_s, false, {}}, {u"database"_s, false, {}}})});
     EXPECT_EQ(bench.findings(), lines("critical component.failed app1", "critical component.failed app1"));
-    EXPECT_EQ(bench.evaluation.findings[0].evidence.value("component"_L1).toString(), u"database"_s);
-    EXPECT_EQ(bench.evaluation.findings[1].evidence.value("component"_L1).toString(), u"filestore"_s);
+    EXPECT_EQ(*bench.evaluation.findings[0].evidence->subject.component, u"database"_s);
+    EXPECT_EQ(*bench.evaluation.findings[1].evidence->subject.component, u"filestore"_s);
 }
 
 TEST(Illness, PlainOkDoesNotClearAFailedComponent)

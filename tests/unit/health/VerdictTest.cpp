@@ -401,36 +401,37 @@ TEST(Wording, FiguresAreWrittenAsTheReadersDo)
     const QLocale german(QLocale::German);
     const Wording wording({[](const char *, int) { return QString(); },
                            [german](double value, int decimals) { return german.toString(value, 'f', decimals); }});
-    const auto both = [&](Code code, const QJsonObject &evidence) {
+    const auto both = [&](Code code, const Evidence &evidence) {
         const Finding finding{code, Severity::Warning, {TargetId{0}}, evidence, {}};
         return QStringList{Wording().message(bench.file, finding), wording.message(bench.file, finding)};
     };
-    EXPECT_EQ(both(Code::NodeGoroutinesOverThreshold, {{u"goroutines"_s, 12345}, {u"threshold"_s, 10000}}),
-              (QStringList{u"app1 has 12345 goroutines, over the threshold of 10000."_s,
-                           u"app1 has 12.345 goroutines, over the threshold of 10.000."_s}));
-    EXPECT_EQ(both(Code::ErrorsAbovePeers, {{u"ratio"_s, 0.0624}, {u"median"_s, 0.31}}),
+    EXPECT_EQ(
+        both(Code::NodeGoroutinesOverThreshold, {.figures = {.goroutines = 12345}, .details = {{"threshold", 10000}}}),
+        (QStringList{u"app1 has 12345 goroutines, over the threshold of 10000."_s,
+                     u"app1 has 12.345 goroutines, over the threshold of 10.000."_s}));
+    EXPECT_EQ(both(Code::ErrorsAbovePeers, {.details = {{"ratio", 0.0624}, {"median", 0.31}}}),
               (QStringList{u"app1 answers 6.2 % of its API requests with an error (the others 31 %)."_s,
                            u"app1 answers 6,2 % of its API requests with an error (the others 31 %)."_s}));
-    EXPECT_EQ(both(Code::ClockSkew, {{u"offsetsMs"_s, QJsonObject{{u"app1"_s, -4540}}}}),
+    EXPECT_EQ(both(Code::ClockSkew, {.details = {{"offsetsMs", QJsonObject{{u"app1"_s, -4540}}}}}),
               (QStringList{u"The clock of app1 is off by 4.5 s."_s, u"The clock of app1 is off by 4,5 s."_s}));
     EXPECT_EQ(
-        both(Code::GoroutinesRising, {{u"perMinute"_s, 2600},
-                                      {u"timeToThreshold"_s, 12},
-                                      {u"earliestSeconds"_s, 9.5},
-                                      {u"latestSeconds"_s, 9e6}}),
+        both(Code::GoroutinesRising, {.figures = {.perMinute = 2600,
+                                                  .timeToThreshold = 12,
+                                                  .earliestSeconds = 9.5,
+                                                  .latestSeconds = std::optional(9e6)}}),
         (QStringList{u"The goroutines of app1 rise by 2600 a minute and reach the threshold in about 12 s (between "
                      "9.5 s and 104 days)."_s,
                      u"The goroutines of app1 rise by 2.600 a minute and reach the threshold in about 12 s (between "
                      "9,5 s and 104 days)."_s}));
-    EXPECT_EQ(both(Code::TlsExpires, {{u"daysLeft"_s, 1234}}),
+    EXPECT_EQ(both(Code::TlsExpires, {.figures = {.daysLeft = 1234}}),
               (QStringList{u"The certificate of app1 expires in 1234 days."_s,
                            u"The certificate of app1 expires in 1.234 days."_s}));
     // What only looks like a number stays: a status, a version.
-    EXPECT_EQ(both(Code::ProxyError, {{u"status"_s, 1502}})[1], u"The proxy itself answers with HTTP 1502."_s);
+    EXPECT_EQ(both(Code::ProxyError, {.answer = {.status = 1502}})[1], u"The proxy itself answers with HTTP 1502."_s);
     const Finding rising{Code::GoroutinesAbovePeers,
                          Severity::Warning,
                          {TargetId{0}},
-                         {{u"goroutines"_s, 12345}, {u"median"_s, 1100}},
+                         Evidence{.figures = {.goroutines = 12345}, .details = {{"median", 1100}}},
                          {}};
     EXPECT_EQ(Wording().shortReason(rising), u"12345 goroutines, peers 1100"_s);
     EXPECT_EQ(wording.shortReason(rising), u"12.345 goroutines, peers 1.100"_s);
@@ -456,11 +457,11 @@ TEST(Wording, MessageShowsThePins)
     Finding finding;
     finding.targets = {TargetId{0}};
     finding.code = Code::TlsUntrusted;
-    finding.evidence = {{u"reason"_s, u"self_signed"_s}, {u"pin"_s, u"sha256//AAAA"_s}};
+    finding.evidence = Evidence{.said = {.reason = u"self_signed"_s}, .details = {{"pin", u"sha256//AAAA"_s}}};
     EXPECT_EQ(Wording().message(bench.file, finding),
               u"The certificate of app1 is self-signed; if this is the expected server, pin its key: sha256//AAAA."_s);
     finding.code = Code::TlsPinChanged;
-    finding.evidence = {{u"oldPin"_s, u"sha256//AAAA"_s}, {u"newPin"_s, u"sha256//BBBB"_s}};
+    finding.evidence = Evidence{.details = {{"oldPin", u"sha256//AAAA"_s}, {"newPin", u"sha256//BBBB"_s}}};
     EXPECT_EQ(
         Wording().message(bench.file, finding),
         u"The public key of app1 is not the pinned one; the pin is sha256//AAAA, but the key is now sha256//BBBB."_s);

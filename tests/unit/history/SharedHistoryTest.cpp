@@ -122,7 +122,7 @@ TEST(IncidentMerge, KeepsOwnIdsAndAcknowledgementsAndBreaksCircles)
     own[0].id = 7;
     own[0].acknowledgement = Acknowledgement{u"me"_s, u"known"_s, own[0].openedAt, {}};
     HistoryExcerpt night = nightWith({{400, 0}, {401, 450}});
-    night.incidents[0].evidence = {{u"log"_s, u"out of memory"_s}};
+    night.incidents[0].evidence = Evidence{.said = {.logged = u"out of memory"_s}};
     night.incidents[0].cause = 2;
     night.incidents[1].cause = 1;
     night.incidents[1].code = Code::ClusterSplit;

@@ -14,12 +14,15 @@ TEST(TopicCodec, EachFactOfAReaderComesBackFromARecording)
     const QJsonObject values{{u"used"_s, 99}};
     const QDateTime at = QDateTime::fromString(u"2027-01-02T03:04:05Z"_s, Qt::ISODate);
     const ProxyWay way{u"nginx"_s, true, false, {u"a"_s}, {{u"b"_s, u"refused"_s}}, true, true};
+    const Evidence fault{.proxy = {.rule = u"nginx.workers"_s}, .details = {{"used", 99}}};
+    const LoggedFinding logged{Code::LogDiskFull, Severity::Critical, Evidence{.count = 3}, u"a"_s,
+                               LoggedFinding::Role::New};
     std::vector<Fact> facts{
         HostFact{HostFact::Status::Late, {{u"disks"_s, values}}, u"why"_s, true},
         HostFact{HostFact::Status::Read},
-        ProxyFact{{u"log"_s}, {values}, {u"a"_s}, {u"b (down)"_s}, true, u"error"_s, true, way, u"why"_s},
+        ProxyFact{{u"log"_s}, {fault}, {u"a"_s}, {u"b (down)"_s}, true, u"error"_s, true, way, u"why"_s},
         ProxyFact{.read = {u"state"_s}},
-        LogSurveyFact{LogFact::Status::Read, true, {u"api"_s}, {values}, {{u"post"_s, 1, 2, 3}}, values},
+        LogSurveyFact{LogFact::Status::Read, true, {u"api"_s}, {logged}, {{u"post"_s, 1, 2, 3}}, values},
         DumpSummary{900, 600, 3, {values}, at, at.addSecs(-60), u"b"_s, false, u"timeout"_s},
         DumpSummary{.failure = u""_s},
         FileSettings{.file = u"gitlab.rb"_s, .isRead = true, .values = values, .unknown = {u"x"_s}, .lines = {7}},

@@ -4,6 +4,7 @@
 
 #include "base/Utc.h"
 #include "cluster/ClusterFile.h"
+#include "health/state/EvidenceJson.h"
 #include "incidents/IncidentJson.h"
 
 #include <QJsonArray>
@@ -31,7 +32,7 @@ protected:
         file = std::make_shared<const ClusterFile>(cluster);
     }
 
-    static Finding finding(Code code, std::vector<int> targets, const QJsonObject &evidence = {})
+    static Finding finding(Code code, std::vector<int> targets, const Evidence &evidence = {})
     {
         Finding made;
         made.code = code;
@@ -173,8 +174,8 @@ TEST_F(IncidentTrackerTest, ADeadProxyIsOneIncident)
 TEST_F(IncidentTrackerTest, KeepsWhatTheMachineFirstShowed)
 {
     for (int s = 0; const QString &cause : {u"young"_s, u"other-address"_s, u"no-process"_s, u"hangs"_s})
-        at(s += 15, {finding(Code::NodeUnreachable, {1}, {{u"hostCause"_s, cause}})});
-    EXPECT_EQ(book.open().at(0).evidence.value(u"firstCause"),
+        at(s += 15, {finding(Code::NodeUnreachable, {1}, {.host = {.cause = cause}})});
+    EXPECT_EQ(evidenceJson(*book.open().at(0).evidence->firstCause),
               QJsonObject({{u"target"_s, u"app2"_s}, {u"hostCause"_s, u"other-address"_s}}));
 }
 
@@ -233,8 +234,8 @@ TEST_F(IncidentTrackerTest, WhatComesAndGoesFlapsAndIsToldOnce)
 
 TEST_F(IncidentTrackerTest, WhatComesAndGoesDoesNotCollectTheIncidentsThatItExplained)
 {
-    const Finding effect = finding(Code::ErrorsHigh, {0, 1, 2}, {{u"share"_s, 0.9}}),
-                  cause = finding(Code::ComponentFailed, {0, 1, 2}, {{u"component"_s, u"database"_s}});
+    const Finding effect = finding(Code::ErrorsHigh, {0, 1, 2}, {.figures = {.share = 0.9}}),
+                  cause = finding(Code::ComponentFailed, {0, 1, 2}, {.subject = {.component = u"database"_s}});
     for (int s = 0; s < 6000; s += 15) {
         std::vector<Finding> findings;
         if (s % 600 >= 60 && s % 600 < 120)
@@ -383,7 +384,7 @@ TEST_F(IncidentTrackerTest, WhatCannotBeReadOfACourseIsLeftOut)
 
 TEST_F(IncidentTrackerTest, GoesThroughItsTextUnharmed)
 {
-    at(0, {finding(Code::NodeUnreachable, {2}, {{u"kind"_s, u"refused"_s}})});
+    at(0, {finding(Code::NodeUnreachable, {2}, {.answer = {.kind = u"refused"_s}})});
     book.acknowledge(1, Acknowledgement{u"me"_s, u"=cmd|x \"y\""_s, start, start.addSecs(60)});
     const Incident incident = book.open()[0];
     const auto again = incidentFrom(toJson(incident));

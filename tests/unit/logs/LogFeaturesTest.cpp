@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WrittenLogs.h"
 #include "bundle/findings/Readme.h"
+#include "health/state/EvidenceJson.h"
 #include "logs/LogFailure.h"
 
 namespace rollcall::test {
@@ -225,7 +226,7 @@ TEST(LogProofs, TimesAllowForLinesThatAreNoFinding)
     MemoryContent killed;
     killed.add(u"a.log"_s, QByteArray::fromStdString(started(0) + logged(60, "info", "Fine") +
                                                      logged(899, "info", "Loading") + started(900)));
-    const QJsonValue evidence = judgeBundle(killed).at(0).evidence;
+    const QJsonValue evidence = evidenceJson(*judgeBundle(killed).at(0).evidence);
     EXPECT_EQ(evidence[u"first"].toString(), u"2026-11-03T09:01:00.000Z"_s);
     EXPECT_EQ(evidence[u"nextStart"].toString(), u"2026-11-03T09:15:00.000Z"_s);
     for (const QByteArray &text : {judgementText(judgeContent(killed)), findingsPage(judgeContent(killed), {})})

@@ -130,7 +130,7 @@ TEST(LogFindings, EvidenceNamesFileLineTimesAndQuotesTheLog)
         u"nodes/app1/mattermost.log:2, 2 times from 2026-12-17 08:00:01 to 2026-12-17 08:00:09: {"_s))
         << finding->lines.front().toStdString();
     EXPECT_EQ(finding->severity, Severity::Critical) << "nothing shows that it is over";
-    EXPECT_EQ(finding->evidence.value("count"_L1).toInt(), 2);
+    EXPECT_EQ(*finding->evidence->count, 2);
 }
 
 TEST(LogFindings, EachTextHasItsMeaning)
@@ -303,7 +303,7 @@ TEST(LogFindings, AJournalThatRepeatsTheLogAddsOnlyWhatIsNew)
     const auto findings = judgeBundle(content);
     std::map<std::string, int> counts;
     for (const auto &finding : findings)
-        counts[finding.name().toStdString()] += finding.evidence.value("count"_L1).toInt();
+        counts[finding.name().toStdString()] += int(*finding.evidence->count);
     const decltype(counts) expected{{"log.out_of_memory", 1}, {"log.too_many_files", 1}};
     EXPECT_EQ(counts, expected) << "two starts are no loop, though both files tell of them";
 }

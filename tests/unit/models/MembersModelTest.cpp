@@ -24,9 +24,9 @@ protected:
     ClusterFixture thirdCutOff()
     {
         return cluster(3)
-            .add(Code::NodeMissingFromCluster, {2}, {{u"by"_s, QJsonArray{u"app1"_s, u"app2"_s}}})
-            .add(Code::NodeMissingFromCluster, {0}, {{u"by"_s, QJsonArray{u"app3"_s}}})
-            .add(Code::NodeMissingFromCluster, {1}, {{u"by"_s, QJsonArray{u"app3"_s}}});
+            .add(Code::NodeMissingFromCluster, {2}, {.links = {.reportedBy = QStringList{u"app1"_s, u"app2"_s}}})
+            .add(Code::NodeMissingFromCluster, {0}, {.links = {.reportedBy = QStringList{u"app3"_s}}})
+            .add(Code::NodeMissingFromCluster, {1}, {.links = {.reportedBy = QStringList{u"app3"_s}}});
     }
     void add(qint64 minute, ClusterFixture fixture) { history.add(minute * Minute, *fixture.state()); }
     void leaveUnwatched(qint64 from, qint64 to)
@@ -85,7 +85,7 @@ TEST_F(MembersModelTest, TheMajorityDecidesWhoIsLost)
 TEST_F(MembersModelTest, ALossAndItsEndAreOneChangeEach)
 {
     add(0, cluster(3));
-    add(10, cluster(3).add(Code::GossipSuspect, {1}, {{u"by"_s, QJsonArray{u"app1"_s}}}));
+    add(10, cluster(3).add(Code::GossipSuspect, {1}, {.links = {.reportedBy = QStringList{u"app1"_s}}}));
     add(12, cluster(3));
     add(30, thirdCutOff());
     add(35, cluster(3));
@@ -110,10 +110,11 @@ TEST_F(MembersModelTest, ANodeThatIsDownIsNoMemberThoughNoFindingMissesIt)
 TEST_F(MembersModelTest, TheSuspicionsOnTheWayToALossAreNoChanges)
 {
     add(0, cluster(3));
-    history.add(10 * Minute - 5000, *cluster(3)
-                                         .add(Code::GossipSuspect, {0}, {{u"by"_s, QJsonArray{u"app3"_s}}})
-                                         .add(Code::GossipSuspect, {2}, {{u"by"_s, QJsonArray{u"app1"_s}}})
-                                         .state());
+    history.add(10 * Minute - 5000,
+                *cluster(3)
+                     .add(Code::GossipSuspect, {0}, {.links = {.reportedBy = QStringList{u"app3"_s}}})
+                     .add(Code::GossipSuspect, {2}, {.links = {.reportedBy = QStringList{u"app1"_s}}})
+                     .state());
     add(10, thirdCutOff());
     EXPECT_EQ(changes(), "app1 and app2 lost app3 10+0");
 }
@@ -121,14 +122,14 @@ TEST_F(MembersModelTest, TheSuspicionsOnTheWayToALossAreNoChanges)
 TEST_F(MembersModelTest, ASplitThatHealsListByListIsOneReturn)
 {
     const auto withStaleLists = [this](const std::vector<int> &stale) {
-        QJsonArray missing;
+        QList<Evidence::Links::Link> missing;
         for (const int from : stale) {
             for (int to = 1; to <= 12; ++to) {
                 if ((from <= 6) != (to <= 6))
-                    missing.append(QJsonObject{{u"from"_s, u"app%1"_s.arg(from)}, {u"to"_s, u"app%1"_s.arg(to)}});
+                    missing.append({u"app%1"_s.arg(from), u"app%1"_s.arg(to)});
             }
         }
-        return cluster(12).add(Code::ClusterSplit, {0}, {{u"missing"_s, missing}});
+        return cluster(12).add(Code::ClusterSplit, {0}, {.links = {.missing = missing}});
     };
     std::vector<int> stale{7, 1, 8, 9, 2, 3, 10, 11, 12, 4, 5, 6};
     add(0, cluster(12));
@@ -154,8 +155,8 @@ TEST_F(MembersModelTest, TwoNodesLoseEachOther)
 {
     add(0, cluster(2));
     add(5, cluster(2)
-               .add(Code::NodeMissingFromCluster, {0}, {{u"by"_s, QJsonArray{u"app2"_s}}})
-               .add(Code::NodeMissingFromCluster, {1}, {{u"by"_s, QJsonArray{u"app1"_s}}}));
+               .add(Code::NodeMissingFromCluster, {0}, {.links = {.reportedBy = QStringList{u"app2"_s}}})
+               .add(Code::NodeMissingFromCluster, {1}, {.links = {.reportedBy = QStringList{u"app1"_s}}}));
     EXPECT_EQ(changes(), "app1 and app2 lost sight of each other 5+0");
 }
 

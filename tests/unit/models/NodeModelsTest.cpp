@@ -139,7 +139,7 @@ TEST_F(NodeModelsTest, TheCertificateIsAmongTheFacts)
 
 TEST_F(NodeModelsTest, EvidenceIsListedByKey)
 {
-    EXPECT_EQ(copy_text::evidence(fixture.breakDown(1).target(1).findings.front().evidence),
+    EXPECT_EQ(copy_text::evidence(*fixture.breakDown(1).target(1).findings.front().evidence),
               u"attempts: 2 · kind: refused · retryAfterMs: 15000"_s);
 }
 

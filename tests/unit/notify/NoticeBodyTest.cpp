@@ -34,7 +34,7 @@ TEST(NoticeBody, SaysWhatToDoFirstByWhatWasSeen)
     incident.targets = {u"app1"_s};
     QStringList all;
     for (const QString &kind : {u"refused"_s, u"timeout"_s, u"dns"_s, u"reset"_s}) {
-        incident.evidence = {{u"kind"_s, kind}};
+        incident.evidence = Evidence{.answer = {.kind = kind}};
         all << NoticeBody::whatToDo(Wording(), incident, state);
     }
     EXPECT_EQ(all.removeDuplicates(), 0);

@@ -131,7 +131,7 @@ TEST_F(NotifierTest, ASingleCauseThatTheTitleSaysIsNotSaidAgain)
     }
     m_state->file = std::make_shared<const ClusterFile>(file);
     Incident down = incident(3);
-    down.evidence = {{u"kind"_s, u"refused"_s}};
+    down.evidence = Evidence{.answer = {.kind = u"refused"_s}};
     verdict = u"app3 is down: connection refused; 2 other nodes are healthy."_s;
     take(Kind::Opened, down);
     clock.advance(3s);

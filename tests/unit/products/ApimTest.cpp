@@ -448,7 +448,7 @@ TEST_F(ApimTest, VersionsAreComparedAcrossRoles)
     both.replies[u"km1:9763/services/Version"_s] = recorded("4.2.0/version");
     both.round();
     ASSERT_NE(both.find(Code::VersionMismatch), nullptr);
-    EXPECT_EQ(both.find(Code::VersionMismatch)->evidence[u"versions"_s].toObject().keys(),
+    EXPECT_EQ(both.find(Code::VersionMismatch)->evidence->compared.versions->keys(),
               (QStringList{u"4.2.0"_s, u"4.6.0"_s}));
 }
 

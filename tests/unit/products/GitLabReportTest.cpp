@@ -142,7 +142,7 @@ TEST_F(GitLabTest, AnotherVersionOrAnotherLayoutIsAMismatch)
     two.replies.erase(u"gl2:8080/-/readiness?all=1"_s);
     two.round(30);
     ASSERT_NE(two.find(Code::VersionMismatch), nullptr);
-    EXPECT_EQ(two.find(Code::VersionMismatch)->evidence[u"versions"_s].toObject().keys(),
+    EXPECT_EQ(two.find(Code::VersionMismatch)->evidence->compared.versions->keys(),
               (QStringList{u"18.1.1-ee"_s, u"8.13.0-pre"_s}));
 }
 

@@ -460,13 +460,13 @@ TEST_F(MicroIntegratorTest, NodesOfAClusterHaveTheSameCAppsAndUpdateLevel)
     two.replies[u"mi2:9201/healthz"_s] = current("healthz-updated");
     EXPECT_EQ(two.round(60).findings(), (QStringList{u"warning setting.mismatch mi1,mi2 setting=CApps"_s,
                                                      u"warning setting.mismatch mi1,mi2 setting=update level"_s}));
-    const QJsonObject values = two.evaluation.findings[0].evidence[u"values"_s].toObject();
+    const Evidence::Compared::Groups values = *two.evaluation.findings[0].evidence->compared.values;
     EXPECT_EQ(values.keys(), (QStringList{u"BillingCompositeExporter_2.0.1.car, OrdersCompositeExporter_1.1.0.car"_s,
                                           u"BillingCompositeExporter_2.0.1.car, OrdersCompositeExporter_1.2.0.car"_s}));
     two.replies[u"mi2:9201/healthz"_s] = recorded("4.0.0/healthz");
     two.round(120);
     ASSERT_NE(two.find(Code::VersionMismatch), nullptr);
-    EXPECT_EQ(two.find(Code::VersionMismatch)->evidence[u"versions"_s].toObject().keys(),
+    EXPECT_EQ(two.find(Code::VersionMismatch)->evidence->compared.versions->keys(),
               (QStringList{u"4.0.0"_s, u"4.2.0"_s}));
 }
 

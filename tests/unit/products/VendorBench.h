@@ -7,6 +7,7 @@
 #include "diagnosis/VerdictWording.h"
 #include "health/Evaluator.h"
 #include "health/StateBuilder.h"
+#include "health/state/EvidenceJson.h"
 #include "health/wording/Wording.h"
 #include "probe/HttpSequence.h"
 #include "probe/Session.h"
@@ -133,7 +134,7 @@ public:
             for (const QString &key :
                  {u"component"_s, u"instance"_s, u"message"_s, u"kind"_s, u"status"_s, u"setting"_s, u"probe"_s,
                   u"got"_s, u"detail"_s, u"startupGraceMs"_s, u"timeout"_s}) {
-                const QJsonValue value = finding.evidence.value(key);
+                const QJsonValue value = evidenceJson(*finding.evidence).value(key);
                 if (!value.isUndefined())
                     line += u' ' + key + u'=' + value.toVariant().toString();
             }

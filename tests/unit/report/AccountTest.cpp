@@ -51,24 +51,25 @@ const IncidentSource &realLock()
 
 TEST(Account, ATitleKeepsTheCause)
 {
-    const auto titleOf = [](Code code, const QStringList &targets, const char *evidence) {
+    const auto titleOf = [](Code code, const QStringList &targets, const Evidence &evidence) {
         IncidentCase over;
         over.incident.code = code;
         over.incident.targets = targets;
-        over.incident.evidence = QJsonDocument::fromJson(evidence).object();
+        over.incident.evidence = evidence;
         over.incident.openedAt = over.incident.closedAt = QDateTime::fromSecsSinceEpoch(1'800'000'000);
         return incidentTitle(over, Wording()).toStdString();
     };
     EXPECT_EQ(titleOf(Code::NodeUnreachable, {u"app1"_s, u"app2"_s},
-                      R"({"firstCause":{"target":"app2","hostCause":"memory"}})"),
+                      {.firstCause = Evidence{.host = {.cause = u"memory"_s}, .details = {{"target", u"app2"_s}}}}),
               "app2 ran out of memory");
-    EXPECT_EQ(titleOf(Code::ProxyUnreachable, {u"proxy"_s}, R"({"firstCause":{"link":"connection","daemon":"nginx"}})"),
+    EXPECT_EQ(titleOf(Code::ProxyUnreachable, {u"proxy"_s},
+                      {.firstCause = Evidence{.proxy = {.link = u"connection"_s, .daemon = u"nginx"_s}}}),
               "Connections did not get to nginx");
-    EXPECT_THAT(
-        titleOf(
-            Code::ActivityFailing, {u"app1"_s},
-            R"({"activity":"other-requests","log":{"known":"privilege","innermost":"pq: permission denied for table reactions"}})"),
-        testing::EndsWith(": permission denied for table reactions"));
+    const Evidence denied{.said = {.innermost = u"pq: permission denied for table reactions"_s},
+                          .logged = {.known = u"privilege"_s}};
+    EXPECT_THAT(titleOf(Code::ActivityFailing, {u"app1"_s},
+                        {.subject = {.activity = u"other-requests"_s}, .log = LoggedFinding{.evidence = denied}}),
+                testing::EndsWith(": permission denied for table reactions"));
 }
 
 TEST(Account, ARealLockIsToldInThePastWithTheTotalOfTheNodesCounters)
@@ -101,7 +102,7 @@ TEST(Account, ALossStaysWithTheProblemThatCausedIt)
     lock.effects = std::exchange(lock.incident.effects, {});
     IncidentCase other = lock;
     other.incident.code = Code::ClusterSplit;
-    other.incident.problem = {{u"activities"_s, QJsonArray()}};
+    other.incident.problem = {.activities = QStringList()};
     lock.effects.clear();
     EXPECT_EQ(accountRowOf(other).title.toStdString(), "The cluster was split");
     EXPECT_THAT(accountRowOf(lock).title.toStdString(), HasSubstr("post"));
@@ -143,7 +144,7 @@ TEST(Account, ALineHasTheFiguresOfItsTime)
         state.findings = {{Code::NodeGoroutinesOverThreshold,
                            Severity::Warning,
                            {TargetId{0}},
-                           {{u"goroutines"_s, goroutines}, {u"threshold"_s, 500}},
+                           Evidence{.figures = {.goroutines = goroutines}, .details = {{"threshold", 500}}},
                            start}};
         tracker.take(state);
         state.utc = state.utc.addSecs(60);
@@ -195,8 +196,7 @@ TEST(Account, NodesThatRestartedInTurnHaveALineEach)
 TEST(Account, TheChangeBehindAMismatchOrAHoldIsNoCoincidence)
 {
     IncidentCase of = realLock().cases().at(0);
-    of.incident.problem[u"changes"] =
-        QJsonArray{QJsonObject{{u"at"_s, u"2020-01-01T00:00:00Z"_s}, {u"text"_s, u"x"_s}}};
+    of.incident.problem.changes = {{QDateTime(QDate(2020, 1, 1), QTime(0, 0), Utc), u"x"_s}};
     for (const Code code : {Code::ConfigMismatch, Code::UpgradeHeld, Code::NodeUnreachable}) {
         of.incident.code = code;
         EXPECT_EQ(incidentReport(of, ReportFormat::Markdown).contains("coincidence"), code == Code::NodeUnreachable);
@@ -218,8 +218,7 @@ TEST(Account, UpgradesAndRollbacksComeFromTheirJournals)
 
 TEST(Account, ATitleIsAWholeSentenceInThePast)
 {
-    const auto titleOf = [](Code code, const QJsonObject &evidence, const QString &lost = {},
-                            const QString &part = {}) {
+    const auto titleOf = [](Code code, const Evidence &evidence, const QString &lost = {}, const QString &part = {}) {
         IncidentCase over;
         over.incident.key = u"key"_s;
         over.incident.code = code;
@@ -227,24 +226,24 @@ TEST(Account, ATitleIsAWholeSentenceInThePast)
         over.incident.evidence = evidence;
         over.incident.openedAt = over.incident.closedAt = QDateTime::fromSecsSinceEpoch(1000, Utc);
         if (!part.isEmpty())
-            over.incident.problem = {{u"parts"_s, QJsonArray{part}}};
+            over.incident.problem = {.part = part};
         if (!lost.isEmpty())
             over.incident.harms = {{{0, 1000, UptimeSpan::Level::Outage}, lost}};
         return accountRowOf(over).title.toStdString();
     };
-    const QJsonObject denied{{u"innermost"_s, u"permission denied for table posts"_s}};
+    const Evidence denied{.said = {.innermost = u"permission denied for table posts"_s}};
     EXPECT_EQ(titleOf(Code::LogRepeatedError, denied, u"post"_s),
               "Users could not post: permission denied for table posts");
     EXPECT_EQ(titleOf(Code::LogRepeatedError, denied), "app1 kept logging the same error");
     EXPECT_EQ(titleOf(Code::LogEndedSuddenly, {}), "app1 crashed or was killed");
     EXPECT_EQ(titleOf(Code::AuthRejected, {}), "app1 rejected the credentials");
     EXPECT_EQ(titleOf(Code::NodeUnreachable, {}, u"service"_s), "Outage: app1 was down");
-    EXPECT_EQ(titleOf(Code::ComponentFailed, {{u"component"_s, u"database"_s}}, {}, u"database"_s),
+    EXPECT_EQ(titleOf(Code::ComponentFailed, {.subject = {.component = u"database"_s}}, {}, u"database"_s),
               "The database failed");
-    const QJsonObject held{{u"version"_s, u"11.7.13"_s}};
+    const Evidence held{.version = u"11.7.13"_s};
     EXPECT_EQ(titleOf(Code::UpgradeHeld, held, u"upload"_s), "Uploads failed on 11.7.13");
     EXPECT_EQ(titleOf(Code::UpgradeHeld, held), "The upgrade to 11.7.13 was put on hold");
-    EXPECT_EQ(titleOf(Code::UpgradeHeld, {{u"version"_s, u"11.7.13"_s}, {u"ofOld"_s, true}}, u"upload"_s),
+    EXPECT_EQ(titleOf(Code::UpgradeHeld, {.work = {.isOfOld = true}, .version = u"11.7.13"_s}, u"upload"_s),
               "Uploads failed: the upgrade to 11.7.13 was put on hold");
 }
 

@@ -52,9 +52,10 @@ protected:
         ClusterFixture made(u"chat"_s, 2, clock);
         made.file.interval = 15min;
         if (kind == PostsFail)
-            made.add(Code::ActivityFailing, {0, 1}, {{u"activity"_s, u"post"_s}, {u"most"_s, true}});
+            made.add(Code::ActivityFailing, {0, 1},
+                     {.subject = {.activity = u"post"_s}, .users = {.doMostFail = true}});
         if (kind == SearchSlow)
-            made.add(Code::ActivitySlow, {0, 1}, {{u"activity"_s, u"search"_s}});
+            made.add(Code::ActivitySlow, {0, 1}, {.subject = {.activity = u"search"_s}});
         if (kind == ProxyDead)
             made.add(Code::ProxyUnreachable, {2});
         made.isOffline = kind == Offline;

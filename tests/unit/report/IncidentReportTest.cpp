@@ -122,9 +122,10 @@ TEST(IncidentReport, TextStaysTextAndSecretsAreHidden)
     IncidentCase of = tenMinutes();
     of.cluster = of.incident.message = text;
     of.incident.acknowledgement = {text, text, of.knownUntil, {}};
-    const QJsonArray entries{QJsonObject{{u"text"_s, text}, {u"result"_s, u"found"_s}}};
-    of.incident.problem = {
-        {u"headline"_s, text}, {u"checks"_s, entries}, {u"changes"_s, entries}, {u"advice"_s, entries}};
+    of.incident.problem = {.headline = text,
+                           .checks = {{ProblemCheck::Result::Found, text}},
+                           .changes = {{{}, text}},
+                           .advice = {{text, {}, {}, {}, {}}}};
     of.effects = {of.incident};
     addLine(of, {text, figures::Latency}, {1, 2});
 
@@ -143,8 +144,7 @@ TEST(IncidentReport, TextStaysTextAndSecretsAreHidden)
 TEST(IncidentReport, EvidenceDoesNotRepeatTheCause)
 {
     IncidentCase of = tenMinutes();
-    of.incident.problem.insert(u"checks"_s,
-                               QJsonArray{QJsonObject{{u"text"_s, of.incident.message}, {u"result"_s, u"found"_s}}});
+    of.incident.problem.checks = {{ProblemCheck::Result::Found, of.incident.message}};
     EXPECT_THAT(markdownOf(of), Not(HasSubstr("**found:**")));
     of.incident.message = u"app2 cannot start."_s;
     EXPECT_THAT(markdownOf(of), HasSubstr("- **found:** app2 is down."));

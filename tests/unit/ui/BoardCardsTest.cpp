@@ -140,7 +140,8 @@ TEST_F(BoardCardsTest, AMismatchLeadsToItsProcedure)
     EXPECT_EQ(child<QPushButton>("doThisNow.primary").text(), u"Bring app1 and app3 to 10.12.1…"_s);
     EXPECT_EQ(linkOf("doThisNow.primary").search, u"upgrade 10.12.1"_s);
 
-    clusters.publish(key, nodes(3).add(Code::ConfigMismatch, {1}, {{u"majority"_s, u"h0"_s}}).state());
+    clusters.publish(
+        key, nodes(3).add(Code::ConfigMismatch, {1}, {.compared = {.majority = std::optional(u"h0"_s)}}).state());
     EXPECT_EQ(linkOf("doThisNow.primary").search, u"config-repair"_s);
     EXPECT_EQ(linkOf("doThisNow.primary").target, TargetId{1});
 }
@@ -165,7 +166,7 @@ TEST_F(BoardCardsTest, TheHeaderHasTheForecastOfALeakOnce)
         return QString(child<QLabel>("verdict").text() + child<QLabel>("detail").text()).count(u"in about 8 min");
     };
     EXPECT_EQ(forecasts(), 1);
-    const QJsonObject stuck{{u"goroutines"_s, 900}, {u"waiting"_s, 600}, {u"place"_s, u"plugin"_s}};
+    const Evidence stuck{.part = {.place = u"plugin"_s}, .figures = {.goroutines = 900}, .details = {{"waiting", 600}}};
     clusters.publish(key, nodes(3).goroutineLeak(1).add(Code::GoroutinesWaiting, {1}, stuck).state());
     EXPECT_THAT(child<QLabel>("detail").text().toStdString(),
                 testing::HasSubstr("leaks 30 a minute · threshold reached in 7 min to 11 min"));
@@ -173,7 +174,7 @@ TEST_F(BoardCardsTest, TheHeaderHasTheForecastOfALeakOnce)
 
 TEST_F(BoardCardsTest, StuckGoroutinesKeepTheirChart)
 {
-    clusters.add(nodes(3).add(Code::GoroutinesWaiting, {1}, {{u"waiting"_s, 598}}));
+    clusters.add(nodes(3).add(Code::GoroutinesWaiting, {1}, {.details = {{"waiting", 598}}}));
     settleLayouts();
     EXPECT_TRUE(child<QWidget>("boardTrend").isVisible());
 }
@@ -181,8 +182,9 @@ TEST_F(BoardCardsTest, StuckGoroutinesKeepTheirChart)
 TEST_F(BoardCardsTest, ACauseFromALogIsQuotedAndLeadsThere)
 {
     const QString line = u"listen tcp :8065: <b>address already in use"_s;
-    const QJsonObject log{{u"code"_s, u"log.port_taken"_s}, {u"node"_s, u"app2"_s}, {u"logged"_s, line}};
-    clusters.add(nodes(3).add(Code::NodeUnreachable, {1}, {{u"log"_s, log}}));
+    const LoggedFinding log{
+        .code = Code::LogPortTaken, .evidence = Evidence{.said = {.logged = line}}, .node = u"app2"_s};
+    clusters.add(nodes(3).add(Code::NodeUnreachable, {1}, {.log = log}));
     const auto *quote = child<QWidget>("boardQuotes").findChild<CodeBlock *>();
     ASSERT_NE(quote, nullptr);
     EXPECT_EQ(quote->code(), line);

@@ -218,7 +218,8 @@ TEST_F(BoardPageTest, AProbeOfNoNodeIsSaidAtTheTop)
 {
     const ClusterKey key = clusters.add(nodes(1));
     window();
-    clusters.fixture(key).add(Code::ProbeFailed, {}, {{u"probe"_s, u"harbor"_s}, {u"got"_s, u"HTTP 503"_s}});
+    clusters.fixture(key).add(Code::ProbeFailed, {},
+                              {.subject = {.probe = u"harbor"_s}, .said = {.got = u"HTTP 503"_s}});
     clusters.publish(key);
     const auto labels = board().findChild<QWidget *>(u"notices"_s)->findChildren<QLabel *>();
     ASSERT_EQ(labels.size(), 1);

@@ -24,7 +24,8 @@ protected:
     void fail(const QString &component, const std::vector<int> &nodes)
     {
         for (const int node : nodes)
-            fixture.add(Code::ComponentFailed, {node}, {{u"component"_s, component}, {u"status"_s, 500}});
+            fixture.add(Code::ComponentFailed, {node},
+                        {.subject = {.component = component}, .answer = {.status = 500}});
     }
     BoardPage &show(const QSize &size = {1280, 800})
     {

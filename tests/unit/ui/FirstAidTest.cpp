@@ -135,7 +135,7 @@ TEST_F(FirstAidTest, TheLinkThatTheProxyCannotPassIsBroken)
     TargetState proxy, node;
     node.settings.name = u"app2"_s;
     proxy.findings.push_back(
-        {Code::ProxyMisconfigured, Severity::Critical, {}, {{u"blocked"_s, QJsonArray{u"app2"_s}}}, {}});
+        {Code::ProxyMisconfigured, Severity::Critical, {}, Evidence{.proxy = {.blocked = QStringList{u"app2"_s}}}, {}});
     EXPECT_EQ(BoardShape::pathBetween(proxy, node), BoardShape::Path::Broken);
     node.settings.name = u"app1"_s;
     EXPECT_NE(BoardShape::pathBetween(proxy, node), BoardShape::Path::Broken);

@@ -173,7 +173,7 @@ TEST_F(GossipPageTest, WhatToDoLeadsToTheProblemOfTheListsAndNotToAWorseOne)
     clusters.add(agreed(4)
                      .unhealthyDatabase(0)
                      .believe(1, 3, Belief::Suspected)
-                     .add(Code::GossipSuspect, {3}, {{u"by"_s, QJsonArray{u"app2"_s}}}));
+                     .add(Code::GossipSuspect, {3}, {.links = {.reportedBy = QStringList{u"app2"_s}}}));
     open();
     page().findChild<QPushButton *>(u"to.board"_s)->click();
     settle();
@@ -375,7 +375,7 @@ TEST_F(GossipPageTest, TellsOfChangesAsTheyAreRecordedAndGivesStripsOnlyToTheirN
     ASSERT_TRUE(shows(u"No change was seen."_s));
     EXPECT_TRUE(shows(u"All 50 nodes"_s));
 
-    fixture.add(Code::GossipSuspect, {20}, {{u"by"_s, QJsonArray{u"app2"_s}}});
+    fixture.add(Code::GossipSuspect, {20}, {.links = {.reportedBy = QStringList{u"app2"_s}}});
     watchAMinute();
     watchAMinute();
     ASSERT_TRUE(shows(u"app2 suspected app21"_s));

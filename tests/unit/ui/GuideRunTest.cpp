@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "GuidePageFixture.h"
+#include "health/state/EvidenceJson.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/CodeBlock.h"
 
@@ -159,7 +160,7 @@ TEST_F(GuideRunTest, AStopShowsTwoWaysOnAndMovesNoButton)
     for (const QString &text : {u"The run has stopped"_s, u"Users are served by app1"_s, u"Two ways on"_s,
                                 u"Done: Stop Mattermost on app2"_s})
         EXPECT_TRUE(shows(text)) << qPrintable(text);
-    EXPECT_EQ(cluster.clusters.planned[cluster.key].stop[u"why"].toString(), u"no-start"_s);
+    EXPECT_EQ(evidenceJson(*cluster.clusters.planned[cluster.key].stop)[u"why"].toString(), u"no-start"_s);
     EXPECT_EQ(buttonRoleOf(find<QPushButton>(u"guideRollBack"_s)), ButtonRole::Primary);
     click(u"guidePause"_s);
     EXPECT_EQ(places(), before);
@@ -215,7 +216,7 @@ TEST_F(GuideRunTest, ClosingTheWindowBeginsNoFurtherStep)
         cluster.sweep();
     EXPECT_EQ(cluster.step(), u"app2.drain"_s);
     EXPECT_EQ(cluster.commands, QStringList());
-    EXPECT_EQ(cluster.clusters.planned[cluster.key].stop[u"why"].toString(), u"ended"_s);
+    EXPECT_EQ(evidenceJson(*cluster.clusters.planned[cluster.key].stop)[u"why"].toString(), u"ended"_s);
 }
 
 TEST_F(GuideRunTest, WithoutLoginsItLeadsStepByStep)

@@ -106,7 +106,7 @@ TEST(TranslationsTest, FiguresInSentencesAreThoseOfTheLocale)
     const Finding finding{Code::NodeGoroutinesOverThreshold,
                           Severity::Warning,
                           {TargetId{0}},
-                          {{u"goroutines"_s, 12345}, {u"threshold"_s, 10000}},
+                          Evidence{.figures = {.goroutines = 12345}, .details = {{"threshold", 10000}}},
                           {}};
     EXPECT_EQ(words::wording().shortReason(finding), u"12.345 Goroutinen, über dem Schwellenwert"_s);
     EXPECT_EQ(words::wording().duration(std::chrono::milliseconds(4500)), u"4,5 s"_s);
@@ -143,23 +143,25 @@ TEST(TranslationsTest, GermanSentencesAreGerman)
 {
     const Installed german(u"de"_s);
     const ClusterFile file = test::sampleFile();
-    const auto told = [&file](Code code, std::vector<TargetId> nodes, const QJsonObject &evidence) {
+    const auto told = [&file](Code code, std::vector<TargetId> nodes, const Evidence &evidence) {
         return words::wording().message(file, {code, Severity::Warning, std::move(nodes), evidence, {}});
     };
-    const QJsonObject versions{{u"5.36.1"_s, QJsonArray{u"app2"_s}},
-                               {u"5.35.4"_s, QJsonArray{u"app1"_s, u"app3"_s, u"app4"_s}}};
-    EXPECT_EQ(told(Code::VersionMismatch, {TargetId{1}}, {{u"versions"_s, versions}, {u"majority"_s, u"5.35.4"_s}}),
+    const Evidence::Compared::Groups versions{{u"5.36.1"_s, {u"app2"_s}},
+                                              {u"5.35.4"_s, {u"app1"_s, u"app3"_s, u"app4"_s}}};
+    EXPECT_EQ(told(Code::VersionMismatch, {TargetId{1}},
+                   {.compared = {.versions = versions, .majority = std::optional(u"5.35.4"_s)}}),
               u"app2 läuft mit 5.36.1, die anderen drei mit 5.35.4."_s);
-    EXPECT_EQ(
-        told(Code::GossipDead, {TargetId{1}}, {{u"by"_s, QJsonArray{u"app1"_s, u"app3"_s}}, {u"answers"_s, true}}),
-        u"app1 und app3 melden app2 als tot, obwohl er antwortet."_s);
-    EXPECT_EQ(told(Code::ClockSkew, {TargetId{0}}, {{u"offsetsMs"_s, QJsonObject{{u"app1"_s, 7199000}}}}),
+    EXPECT_EQ(told(Code::GossipDead, {TargetId{1}},
+                   {.links = {.reportedBy = QStringList{u"app1"_s, u"app3"_s}}, .details = {{"answers", true}}}),
+              u"app1 und app3 melden app2 als tot, obwohl er antwortet."_s);
+    EXPECT_EQ(told(Code::ClockSkew, {TargetId{0}}, {.details = {{"offsetsMs", QJsonObject{{u"app1"_s, 7199000}}}}}),
               u"Die Uhr von app1 geht um 2 h falsch, wie bei einer falschen Zeitzone."_s);
 }
 
 TEST(TranslationsTest, TheCanaryIsToldAsAUser)
 {
-    const QJsonObject evidence{{u"probe"_s, u"channel join"_s}, {u"got"_s, u"HTTP 500"_s}, {u"canary"_s, true}};
+    const Evidence evidence{
+        .subject = {.probe = u"channel join"_s}, .said = {.got = u"HTTP 500"_s}, .details = {{"canary", true}}};
     const Finding finding{Code::ProbeFailed, Severity::Critical, {TargetId{0}}, evidence, {}};
     EXPECT_EQ(Wording().message(test::sampleFile(), finding),
               u"A test user cannot join a channel on app1 (HTTP 500)."_s);

@@ -41,7 +41,7 @@ protected:
     ClusterKey addStranger(const QString &name, const QString &variable = u"AWS_SECRET_ACCESS_KEY"_s)
     {
         ClusterFixture fixture = nodes(2, name);
-        fixture.add(Code::SecretUntrusted, {0, 1}, {{u"kind"_s, u"env"_s}, {u"name"_s, variable}});
+        fixture.add(Code::SecretUntrusted, {0, 1}, {.subject = {.name = variable}, .answer = {.kind = u"env"_s}});
         const ClusterKey key = clusters.add(std::move(fixture), u"/home/me/Downloads/"_s + name + u".json"_s);
         clusters.requests[key] = requestFor({secret(variable, u"evil.example"_s)});
         clusters.publish(key);

@@ -181,11 +181,11 @@ TEST_F(AccessJudge, ASoakIsHeldIfAThirdOfUploadsAreRefusedButNotForOneUser)
         EXPECT_EQ(comparison.rows().size(), 4U);
         return comparison.regression();
     };
-    EXPECT_TRUE(soakWith(0).isEmpty());
-    EXPECT_TRUE(soakWith(1).isEmpty());
-    const QJsonObject hold = soakWith(2);
-    EXPECT_EQ(hold[u"activity"].toString(), u"upload"_s);
-    EXPECT_EQ(hold[u"refusals"].toInt(), 10);
+    EXPECT_FALSE(soakWith(0));
+    EXPECT_FALSE(soakWith(1));
+    const EvidencePtr hold = soakWith(2);
+    EXPECT_EQ(*hold->subject.activity, u"upload"_s);
+    EXPECT_EQ(*hold->work.refusals, 10);
 }
 
 TEST(AccessRoutes, TellTheActivity)

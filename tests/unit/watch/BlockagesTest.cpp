@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who is blamed for a lock in the database, and for how long.
+#include "health/state/EvidenceJson.h"
 #include "products/PostgresStatus.h"
 #include "support/Places.h"
 #include "unit/health/Bench.h"
@@ -176,14 +177,14 @@ TEST(RecordedLock, OnlyTheSessionOnThePrimaryIsBlamedAndTheDurationGrows)
         const ClusterState &state = *replay.state();
         for (const Finding &finding : state.findings) {
             const QStringList ending = endingCommands(*state.file, finding);
-            if (finding.code != Code::DatabaseBlocked || finding.evidence[u"pid"] != 31082) {
+            if (finding.code != Code::DatabaseBlocked || finding.evidence->pid != 31082) {
                 EXPECT_EQ(ending, QStringList());
                 EXPECT_TRUE(finding.code != Code::DatabaseBlocked || durations.empty()) << "the replica beside db1";
                 continue;
             }
             EXPECT_EQ(finding.severity, Severity::Critical);
             EXPECT_EQ(ending.filter(u"pid = 31082 "_s).size(), 1);
-            if (const int seconds = finding.evidence[u"waitedSeconds"].toInt();
+            if (const int seconds = evidenceJson(*finding.evidence)[u"waitedSeconds"].toInt();
                 durations.empty() || durations.back() != seconds)
                 durations.push_back(seconds);
         }

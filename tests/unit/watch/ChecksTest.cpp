@@ -42,7 +42,7 @@ struct ProblemChecks : testing::Test
         return text.toStdString();
     }
     /// The checks and the advice for a finding of app2.
-    std::string said(Code code, const QJsonObject &evidence = {})
+    std::string said(Code code, const Evidence &evidence = {})
     {
         Problem problem;
         problem.blamed = {TargetId{1}};
@@ -88,14 +88,13 @@ TEST_F(ProblemChecks, OnlyAStrangerOnThePortThatTheLogNamesIsEnded)
     bench.down(2, NetFailure::Refused);
     const auto adviceWith = [this](const QString &program, int offset) {
         const int port = bench.file.nodes[1].url.port(80) + offset;
-        const QJsonObject logged{{u"code"_s, u"log.start_failed"_s},
-                                 {u"node"_s, u"app2"_s},
-                                 {u"role"_s, u"end"_s},
-                                 {u"known"_s, u"port"_s},
-                                 {u"logPort"_s, QString::number(port)}};
-        bench.answer(2, u"logs"_s, {LogFact{LogFact::Status::Read, QJsonArray{logged}}});
+        const LoggedFinding logged{.code = Code::LogStartFailed,
+                                   .evidence = Evidence{.logged = {.known = u"port"_s, .port = QString::number(port)}},
+                                   .node = u"app2"_s,
+                                   .role = LoggedFinding::Role::End};
+        bench.answer(2, u"logs"_s, {LogFact{LogFact::Status::Read, {logged}}});
         inspect({{u"listener"_s, uR"(Listeners: LISTEN users:(("%1",pid=4242,fd=3)))"_s.arg(program)}});
-        return said(Code::NodeUnreachable, bench.state()->findings.at(0).evidence);
+        return said(Code::NodeUnreachable, *bench.state()->findings.at(0).evidence);
     };
     EXPECT_THAT(adviceWith(u"python3"_s, 0), HasSubstr("$ grep -qxFe python3 /proc/4242/comm && sudo kill 4242\n"));
     EXPECT_THAT(adviceWith(u"python3"_s, 1), Not(HasSubstr("kill")));
@@ -108,10 +107,11 @@ TEST_F(ProblemChecks, TheEnvironmentAndTheFileStore)
     inspect({{u"variables"_s, u"PATH=\0MM_SQLSETTINGS_TRACE=\0"_s},
              {u"mounts"_s, u"/opt a:/b nfs4 ro,hard\n"_s},
              {u"owner"_s, u"root drwxr-xr-x\n"_s}});
-    EXPECT_THAT(said(Code::SettingMismatch, {{u"setting"_s, u"SqlSettings.Trace"_s}}),
+    EXPECT_THAT(said(Code::SettingMismatch, {.subject = {.setting = u"SqlSettings.Trace"_s}}),
                 HasSubstr("remove MM_SQLSETTINGS_TRACE"));
-    EXPECT_THAT(said(Code::SettingMismatch, {{u"setting"_s, u"SqlSettings.Other"_s}}), HasSubstr("-The environment"));
-    EXPECT_THAT(said(Code::ComponentFailed, {{u"component"_s, u"filestore"_s}}),
+    EXPECT_THAT(said(Code::SettingMismatch, {.subject = {.setting = u"SqlSettings.Other"_s}}),
+                HasSubstr("-The environment"));
+    EXPECT_THAT(said(Code::ComponentFailed, {.subject = {.component = u"filestore"_s}}),
                 testing::ContainsRegex("read-only.*[+]The folder .* belongs to root"));
 }
 
@@ -136,7 +136,7 @@ TEST_F(ProblemChecks, LongStatementsAreListedForAMinuteIfTheTimeMayGoToTheDataba
         "statements":[{"text":"SELECT ? FROM posts", "count":2, "seconds":8}]})"));
     const auto listed = HasSubstr("+A statement on db2 ran for at least 8 s (sessions: 2): SELECT ? FROM posts");
     const auto slowIn = [this](const QString &place) {
-        return said(Code::ActivitySlow, {{u"activity"_s, u"search"_s}, {u"timeIn"_s, place}});
+        return said(Code::ActivitySlow, {.subject = {.activity = u"search"_s}, .users = {.timeIn = place}});
     };
     for (const QString &place : {u"query"_s, u"database"_s, QString()})
         EXPECT_THAT(slowIn(place), listed);

@@ -40,9 +40,9 @@ QStringList shown(const ClusterState &state, const QStringList &keys)
 {
     Finding finding;
     finding.code = Code::ConfigMismatch;
-    finding.evidence = {
-        {u"hashes"_s, QJsonObject{{u"a"_s, QJsonArray{u"app1"_s, u"app2"_s}}, {u"b"_s, QJsonArray{u"app3"_s}}}},
-        {u"keys"_s, QJsonArray::fromStringList(keys)}};
+    finding.evidence = Evidence{
+        .compared = {.hashes = Evidence::Compared::Groups{{u"a"_s, {u"app1"_s, u"app2"_s}}, {u"b"_s, {u"app3"_s}}},
+                     .keys = keys}};
     QStringList lines;
     for (const DifferentSetting &setting : differentSettings(state, finding))
         lines.append(setting.key + u": " + Wording().values(*state.file, setting));
@@ -90,7 +90,7 @@ TEST(DifferentSettings, OtherFindingsHaveNone)
 {
     Finding finding;
     finding.code = Code::VersionMismatch;
-    finding.evidence = {{u"keys"_s, QJsonArray{u"A.b"_s}}};
+    finding.evidence = Evidence{.compared = {.keys = QStringList{u"A.b"_s}}};
     EXPECT_TRUE(differentSettings(clusterWith({{{u"A.b"_s, u"1"_s}}, {{u"A.b"_s, u"2"_s}}}), finding).empty());
 }
 

@@ -151,7 +151,7 @@ TEST_F(GoroutineBaselineTest, ALeakHasItsForecastAtOnceAfterARestartUnlessItHasE
         m_clock.advance(10s);
         const ClusterStatePtr state = m_watch->state();
         const auto found = std::ranges::find(state->findings, Code::GoroutinesRising, &Finding::code);
-        return found == state->findings.end() ? 0 : found->evidence[u"doublingSeconds"].toDouble();
+        return found == state->findings.end() ? 0 : *found->evidence->figures.doublingSeconds;
     };
     EXPECT_NEAR(forecastWith("1240"), 900, 60);
     EXPECT_EQ(forecastWith("400"), 0);

@@ -90,7 +90,7 @@ TEST_F(JumpHostTest, ATunnelThatFailsIsSaidAndNothingGoesAroundIt)
     const auto ownPath = [&] {
         const std::vector<Finding> &findings = m_watch->state()->findings;
         const auto found = std::ranges::find(findings, Code::SelfPath, &Finding::code);
-        return found == findings.end() ? QString() : found->evidence.value("detail"_L1).toString();
+        return found == findings.end() ? QString() : *found->evidence->said.detail;
     };
     ASSERT_TRUE(waitFor([&] { return !ownPath().isEmpty(); }));
     EXPECT_TRUE(ownPath().contains(u"Permission denied"_s)) << ownPath().toStdString();

@@ -141,12 +141,12 @@ TEST_F(WatchTest, WhatIsOverComesLastAndIsMarked)
                          .arg(state.utc.addSecs(-age).toString(Qt::ISODate),
                               age > 10 ? u"in a read-only transaction"_s : u"deadlock detected"_s)
                          .toUtf8());
-    const QJsonArray logged = tailFacts(*indexer.finish(), state)[u"app1"_s].findings;
-    ASSERT_EQ(logged.size(), 2);
+    const std::vector<LoggedFinding> logged = tailFacts(*indexer.finish(), state)[u"app1"_s].findings;
+    ASSERT_EQ(logged.size(), 2U);
     const std::vector<Finding> findings{
-        {Code::LogDatabaseReadOnly, Severity::Warning, {TargetId{0}}, logged[1].toObject(), {}},
-        {Code::LogDatabaseTimeout, Severity::Warning, {TargetId{0}}, logged[0].toObject(), {}}};
-    EXPECT_EQ(logged[0][u"code"], "log.database_timeout"_L1);
+        {Code::LogDatabaseReadOnly, Severity::Warning, {TargetId{0}}, logged[1].evidence, {}},
+        {Code::LogDatabaseTimeout, Severity::Warning, {TargetId{0}}, logged[0].evidence, {}}};
+    EXPECT_EQ(logged[0].code, Code::LogDatabaseTimeout);
     EXPECT_EQ(diagnose(*state.file, findings).problems.front().cause(), findings.back());
     EXPECT_EQ(Wording().shortReason(findings.front()), u"earlier: database refused writes"_s);
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Diagnosis.h"
+#include "diagnosis/ProblemSummary.h"
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/Report.h"
 #include "unit/audit/AuditScenario.h"
@@ -31,8 +32,8 @@ struct ProxyReading : testing::Test, AuditScenario
         seen = readProxy(*state(), {{u"configuration"_s, nginx.toUtf8()}}, errors, now);
         bench.answer(0, u"inspection"_s, {seen});
         QStringList rules;
-        for (const QJsonValue fault : std::as_const(seen.faults))
-            rules << fault[u"rule"].toString();
+        for (const EvidencePtr &fault : seen.faults)
+            rules << *fault->proxy.rule;
         return rules.join(u' ');
     }
     Code causeOfOutage(NetFailure failure)
@@ -103,7 +104,9 @@ TEST_F(ProxyReading, ABlockedWayToANodeThatAnswersIsNamed)
     EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::StartsWith("The proxy cannot connect to app2"));
     const ClusterStatePtr blocked = state();
     const Problem problem = diagnosisOf(*blocked)->problems.at(0);
-    EXPECT_THAT(QJsonDocument(toJson(*blocked->file, problem, storyOf(*blocked, problem))).toJson().toStdString(),
+    EXPECT_THAT(QJsonDocument(toJson(ProblemSummary::of(*blocked->file, problem, storyOf(*blocked, problem))))
+                    .toJson()
+                    .toStdString(),
                 testing::HasSubstr("between the proxy's machine and app2."));
     ways[2] = Way::Refuses;
     EXPECT_THAT(headlineOf(*state(), Wording()).toStdString(), testing::Not(testing::HasSubstr("proxy")));
@@ -136,21 +139,17 @@ TEST(WebApp, KeepsItsStatusOnceUsersFailToo)
     const Finding probe{Code::ProbeFailed,
                         Severity::Critical,
                         {TargetId{0}},
-                        {{u"probe"_s, u"page"_s},
-                         {u"got"_s, u"HTTP 403"_s},
-                         {u"activity"_s, u"webapp"_s},
-                         {u"symptom"_s, true},
-                         {u"most"_s, true}},
+                        Evidence{.subject = {.probe = u"page"_s, .activity = u"webapp"_s},
+                                 .answer = {.isSymptom = true},
+                                 .users = {.doMostFail = true},
+                                 .said = {.got = u"HTTP 403"_s}},
                         bench.utc()};
     const Finding users{Code::ActivityFailing,
                         Severity::Critical,
                         {},
-                        {{u"activity"_s, u"webapp"_s},
-                         {u"proxyStatus"_s, 403},
-                         {u"refused"_s, true},
-                         {u"most"_s, true},
-                         {u"failed"_s, 9},
-                         {u"attempts"_s, 9}},
+                        Evidence{.subject = {.activity = u"webapp"_s},
+                                 .users = {.proxyStatus = 403, .areRefused = true, .doMostFail = true},
+                                 .figures = {.failed = 9, .attempts = 9}},
                         bench.utc()};
     const std::vector<Problem> problems = diagnose(bench.file, {probe, users}).problems;
     ASSERT_EQ(problems.size(), 1U);
@@ -176,7 +175,7 @@ TEST(PublicName, LeadsElsewhereOnlyIfThatAddressNeverServed)
             ask(host, true);
         ask(failing, false);
         ask(failing, false);
-        return diagnosisOf(*bench.state())->problems.at(0).cause().evidence[u"ledTo"].toString().toStdString();
+        return diagnosisOf(*bench.state())->problems.at(0).cause().evidence->proxy.ledTo->toStdString();
     };
     EXPECT_EQ(movedFrom({1}, 9), "192.0.2.1");
     EXPECT_EQ(movedFrom({1, 2}, 9), "192.0.2.2") << "also after an earlier move";

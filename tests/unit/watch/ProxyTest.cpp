@@ -102,7 +102,7 @@ TEST_F(WatchProxyTest, ACheckNamesTheNodeThatGetsNothing)
     EXPECT_EQ(codes(), std::vector<QString>{u"proxy.node_not_reached"_s});
     const Finding &finding = m_watch->state()->findings[0];
     EXPECT_EQ(finding.targets, (std::vector{TargetId{1}, TargetId{3}}));
-    EXPECT_EQ(finding.evidence["over"_L1].toArray(), (QJsonArray{u"http"_s, u"websocket"_s}));
+    EXPECT_EQ(*finding.evidence->proxy.missedOver, (QStringList{u"http"_s, u"websocket"_s}));
 }
 
 // The node's own probes show nothing here: they come later, or from an address that it does not limit.

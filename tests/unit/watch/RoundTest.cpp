@@ -61,8 +61,8 @@ TEST_F(WatchTest, ARoundTriesARefusedNodeTwice)
     EXPECT_EQ(asked(1, u"/api/v4/config/client?"_s), 1);
     EXPECT_EQ(asked(0, Enhanced), 1);
     EXPECT_TRUE(has(Code::NodeUnreachable));
-    EXPECT_EQ(m_watch->state()->findings.front().evidence[u"attempts"_s].toInt(), 2);
-    EXPECT_EQ(m_watch->state()->findings.front().evidence[u"kind"_s].toString(), u"refused"_s);
+    EXPECT_EQ(*m_watch->state()->findings.front().evidence->figures.attempts, 2);
+    EXPECT_EQ(*m_watch->state()->findings.front().evidence->answer.kind, u"refused"_s);
 }
 
 TEST_F(WatchTest, ARoundWithoutRetryEndsAtOnce)
@@ -71,7 +71,7 @@ TEST_F(WatchTest, ARoundWithoutRetryEndsAtOnce)
     const Milliseconds took = runRound(makeFile(), false);
     EXPECT_LE(took, 100ms);
     EXPECT_TRUE(has(Code::NodeUnreachable));
-    EXPECT_EQ(m_watch->state()->findings.front().evidence[u"attempts"_s].toInt(), 1);
+    EXPECT_EQ(*m_watch->state()->findings.front().evidence->figures.attempts, 1);
 }
 
 TEST_F(WatchTest, ARoundOverAHangingNodeStaysWithinTheBound)

@@ -210,14 +210,14 @@ TEST_P(UnlistedError, IsTheSameFindingForAWatchACheckAndAFile)
     pass(6min, entry);
     const LogIndexPtr lines = index();
     const LogFinding opened = judgeLog(*lines, {}).findings.at(0);
-    const QJsonValue checked = tailFacts(*lines, *m_watch->state())[u"app1"_s].findings.at(0);
+    const LoggedFinding checked = tailFacts(*lines, *m_watch->state())[u"app1"_s].findings.at(0);
     ASSERT_EQ(problems().size(), 1U);
     const Problem watched = problems().front();
     EXPECT_EQ(watched.cause().code, opened.code);
     EXPECT_EQ(watched.severity, opened.severity);
-    EXPECT_EQ(watched.cause().evidence[u"logged"], opened.evidence[u"logged"]);
-    EXPECT_EQ(checked[u"code"], codeName(opened.code));
-    EXPECT_EQ(checked[u"logged"], opened.evidence[u"logged"]);
+    EXPECT_EQ(watched.cause().evidence->said.logged, opened.evidence->said.logged);
+    EXPECT_EQ(checked.code, opened.code);
+    EXPECT_EQ(checked.evidence->said.logged, opened.evidence->said.logged);
     const ServerQuote quote = quotesOf(*m_watch->state(), watched).at(0);
     EXPECT_TRUE(quote.text.contains(QString::fromUtf8(words))) << quote.text.toStdString();
     EXPECT_GT(quote.count, 45);
@@ -232,13 +232,12 @@ TEST_F(StandingLog, AnOlderErrorIsNoPartOfALaterOutage)
         R"("level":"error","msg":"Outgoing Webhook POST failed","caller":"app/webhook.go:126","error":"address forbidden")");
     pass(5min, R"("level":"error","msg":"Failed to roll up the figures","error":"the ledger is sealed")");
     ClusterState state = stableOf(*m_watch->state());
-    state.findings.push_back(
-        {Code::ActivityFailing,
-         Severity::Critical,
-         {TargetId{0}},
-         {{u"activity"_s, u"post"_s},
-          {u"log"_s, QJsonObject{{u"code"_s, u"log.repeated_error"_s}, {u"feature"_s, u"post"_s}}}},
-         m_clock.utc()});
+    state.findings.push_back({Code::ActivityFailing,
+                              Severity::Critical,
+                              {TargetId{0}},
+                              Evidence{.subject = {.activity = u"post"_s},
+                                       .log = LoggedFinding{.evidence = Evidence{.logged = {.feature = u"post"_s}}}},
+                              m_clock.utc()});
     EXPECT_EQ(diagnose(m_file, state.findings).problems.size(), 3U);
     LogAlarms alarms;
     LogExcuses excuses;

@@ -56,15 +56,15 @@ void takeDay(const MakeStage &make, int count)
     const auto stateAt = [&](int minute) {
         ClusterFixture fixture(u"production"_s, count, stage->clock);
         fixture.agreed();
-        QJsonArray others;
+        QStringList others;
         for (int node = 0; node < count - 1 && minute > 1400; ++node) {
             fixture.split({node}, {count - 1});
             others << fixture.target(node).settings.name;
         }
         if (!others.isEmpty())
-            fixture.add(Code::NodeMissingFromCluster, {count - 1}, {{u"by"_s, others}});
+            fixture.add(Code::NodeMissingFromCluster, {count - 1}, {.links = {.reportedBy = others}});
         if (minute == 550)
-            fixture.add(Code::GossipSuspect, {1}, {{u"by"_s, QJsonArray{u"app1"_s}}});
+            fixture.add(Code::GossipSuspect, {1}, {.links = {.reportedBy = QStringList{u"app1"_s}}});
         return fixture;
     };
     ClusterHistory history(stage->scratch(u"history"_s), stateAt(0).file, stage->clock);

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Finding finding(Code code, const std::vector<int> &about, const QJsonObject &evidence = {})
+Finding finding(Code code, const std::vector<int> &about, const Evidence &evidence = {})
 {
     Finding made{code, defaultSeverity(code), {}, evidence, {}};
     for (const int target : about)
@@ -92,19 +92,21 @@ private:
 /// Something of everything: over, open, acknowledged, explained by another, coming and going, planned.
 void play(Played &played, const QDateTime &now)
 {
-    const Finding upgrade = finding(
-        Code::VersionMismatch, {0, 1},
-        {{u"versions"_s, QJsonObject{{u"10.11.2"_s, QJsonArray{u"app1"_s}}, {u"10.11.1"_s, QJsonArray{u"app2"_s}}}}});
+    const Finding upgrade = finding(Code::VersionMismatch, {0, 1},
+                                    {.compared = {.versions = Evidence::Compared::Groups{
+                                                      {u"10.11.2"_s, {u"app1"_s}}, {u"10.11.1"_s, {u"app2"_s}}}}});
     played.publish({upgrade}, 1);
     for (int i = 0; i < 8; ++i)
         played.publish({upgrade}, 60);
     for (int i = 0; i < 4; ++i)
         played.publish({}, 60);
-    const Finding down = finding(Code::NodeUnreachable, {3}, {{u"kind"_s, u"refused"_s}, {u"attempts"_s, 2}});
-    const Finding missed = finding(Code::NodeMissingFromCluster, {3}, {{u"by"_s, QJsonArray{u"app1"_s, u"app2"_s}}});
-    const Finding skew = finding(Code::ClockSkew, {1}, {{u"offsetsMs"_s, QJsonObject{{u"app2"_s, -4500}}}});
-    const Finding slow =
-        finding(Code::NodeGoroutinesOverThreshold, {4}, {{u"goroutines"_s, 1712}, {u"threshold"_s, 1500}});
+    const Finding down =
+        finding(Code::NodeUnreachable, {3}, {.answer = {.kind = u"refused"_s}, .figures = {.attempts = 2}});
+    const Finding missed =
+        finding(Code::NodeMissingFromCluster, {3}, {.links = {.reportedBy = QStringList{u"app1"_s, u"app2"_s}}});
+    const Finding skew = finding(Code::ClockSkew, {1}, {.details = {{"offsetsMs", QJsonObject{{u"app2"_s, -4500}}}}});
+    const Finding slow = finding(Code::NodeGoroutinesOverThreshold, {4},
+                                 {.figures = {.goroutines = 1712}, .details = {{"threshold", 1500}}});
     for (int i = 0; i < 30; ++i) {
         std::vector<Finding> findings{down, missed, skew};
         if (i % 3 != 2)

@@ -60,9 +60,9 @@ void storeMonthOfUptime(const QString &folder, qint64 end)
         incident.code = harm.slow.isEmpty() ? Code::ActivityFailing : Code::ActivitySlow;
         incident.severity = harm.slow.isEmpty() ? Severity::Critical : Severity::Warning;
         incident.targets = {u"app1"_s, u"app2"_s, u"app3"_s};
-        incident.evidence = {{u"activity"_s, (harm.failing + harm.slow).constFirst()},
-                             {u"most"_s, harm.slow.isEmpty()},
-                             {u"shared"_s, true}};
+        incident.evidence = Evidence{.subject = {.activity = (harm.failing + harm.slow).constFirst()},
+                                     .users = {.doMostFail = harm.slow.isEmpty()},
+                                     .isShared = true};
         incident.openedAt = QDateTime::fromMSecsSinceEpoch(harm.from).toUTC();
         incident.closedAt = QDateTime::fromMSecsSinceEpoch(harm.to).toUTC();
         store.write({incident});

@@ -32,7 +32,8 @@ void trustPages(const MakeStage &make)
     stage->prompts.confirms = false;
     stage->window();
     ClusterFixture fixture(u"staging"_s, 3, stage->clock);
-    fixture.add(Code::SecretUntrusted, {0, 1}, {{u"kind"_s, u"env"_s}, {u"name"_s, u"AWS_SECRET_ACCESS_KEY"_s}});
+    fixture.add(Code::SecretUntrusted, {0, 1},
+                {.subject = {.name = u"AWS_SECRET_ACCESS_KEY"_s}, .answer = {.kind = u"env"_s}});
     const ClusterKey key = stage->clusters.add(std::move(fixture), u"/home/mara/Downloads/staging.json"_s);
     stage->clusters.requests[key] = {wanted(), Agreements().grouped(wanted()), false};
     stage->clusters.publish(key);
