@@ -98,6 +98,7 @@ TEST(ProblemOutline, StoredStepsKeepTheirResultsAndTheirLines)
     ProblemStory story = refusedPosts();
     story.advice.front().command = u"psql <<END\n\\dp\nEND"_s;
     Problem problem;
+    problem.id = u"0123456789"_s;
     problem.roots.emplace_back();
     const QJsonObject json = toJson(ProblemSummary::of(ClusterFile(), problem, story));
     EXPECT_EQ(json[u"advice"][0][u"text"].toString(), u"List the grants. no row: grant it; a row: go on."_s);

@@ -109,9 +109,14 @@ TEST(IncidentReport, SkimmingALongRecordingGivesTheSameReports)
 TEST(IncidentReport, BeginsWithTheFindingThatLedToTheCause)
 {
     IncidentCase of = tenMinutes();
-    of.effects.assign(2, of.incident);
-    of.effects[0].openedAt = of.incident.openedAt.addDays(-7);
-    of.effects[1].openedAt = of.incident.openedAt.addSecs(-60);
+    std::vector<Incident> stored(3, of.incident); // as 0.4.0 stored them
+    for (const int effect : {1, 2}) {
+        stored[std::size_t(effect)].id += effect;
+        stored[std::size_t(effect)].cause = of.incident.id;
+    }
+    stored[1].openedAt = of.incident.openedAt.addDays(-7);
+    stored[2].openedAt = of.incident.openedAt.addSecs(-60);
+    of = casesOf(stored, {}, of.knownUntil).at(0);
     EXPECT_THAT(markdownOf(of), AllOf(HasSubstr("Began:** 2026-03-01 09:59:00"), HasSubstr("Open for:** 11 min"),
                                       HasSubstr("10:00:00 | Rollcall found the cause")));
 }
