@@ -32,7 +32,7 @@ protected:
         file = std::make_shared<const ClusterFile>(cluster);
     }
 
-    static Finding finding(Code code, std::vector<int> targets, const Evidence &evidence = {})
+    static Finding finding(Code code, const std::vector<int> &targets, const Evidence &evidence = {})
     {
         Finding made;
         made.code = code;

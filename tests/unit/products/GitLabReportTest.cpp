@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "unit/products/GitLabTest.h"
 
+#include <QJsonDocument>
+
 // From the answers to the report.
 
 using namespace rollcall;

@@ -7,6 +7,7 @@
 #include "ui/models/Words.h"
 #include "ui/widgets/Announcer.h"
 
+#include <QAccessible>
 #include <QDialog>
 #include <QLabel>
 #include <QPushButton>
