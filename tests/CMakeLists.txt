@@ -92,7 +92,7 @@ endforeach()
 foreach(room cluster secrets net host probe gossip postgres)
   rollcall_test(unit/${room} LIBRARIES rollcall_${room} rollcall_test_net)
 endforeach()
-foreach(room health diagnosis incidents history logs audit products guide bundle notify kube trust watch setup alerts
+foreach(room health diagnosis incidents history logs audit products guide bundle kube trust watch setup alerts
              report commands)
   rollcall_test(unit/${room} PRECOMPILED rollcall_test_health
                 LIBRARIES rollcall_${room} rollcall_test_health rollcall_test_net)
@@ -136,7 +136,7 @@ target_link_libraries(live_guide PRIVATE rollcall_commands rollcall_models)
 # They fill and lock the keychain that the store under test reads.
 target_link_libraries(live_secrets PRIVATE Qt6::DBus qt6keychain)
 # They ask a real notification daemon what it shows.
-target_link_libraries(live_notify PRIVATE rollcall_notify rollcall_test_desktop)
+target_link_libraries(live_notify PRIVATE rollcall_alerts rollcall_test_desktop)
 # Faults of parts and activities, pairs of faults, and recordings of real ones, in virtual time.
 rollcall_test(live/faults PRECOMPILED rollcall_test_health LIBRARIES rollcall_commands rollcall_test_health)
 # Watches of days and weeks, in virtual time.

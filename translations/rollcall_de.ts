@@ -4536,7 +4536,7 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>Notifier</name>
+    <name>DesktopChannel</name>
     <message>
         <source>Comes and goes: %1</source>
         <translation>Tritt wiederholt auf: %1</translation>

@@ -121,7 +121,7 @@
     </message>
 </context>
 <context>
-    <name>Notifier</name>
+    <name>DesktopChannel</name>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>

@@ -4536,7 +4536,7 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>Notifier</name>
+    <name>DesktopChannel</name>
     <message>
         <source>Comes and goes: %1</source>
         <translation>Intermitente: %1</translation>

@@ -4536,7 +4536,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
-    <name>Notifier</name>
+    <name>DesktopChannel</name>
     <message>
         <source>Comes and goes: %1</source>
         <translation>Intermittent&#xa0;: %1</translation>

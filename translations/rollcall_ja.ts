@@ -4522,7 +4522,7 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
-    <name>Notifier</name>
+    <name>DesktopChannel</name>
     <message>
         <source>Comes and goes: %1</source>
         <translation>断続的に発生: %1</translation>

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 file(GLOB model_sources CONFIGURE_DEPENDS models/*.cpp models/*.h)
 add_library(rollcall_models STATIC ${model_sources})
-target_link_libraries(rollcall_models PUBLIC rollcall_report rollcall_notify rollcall_alerts rollcall_guide)
+target_link_libraries(rollcall_models PUBLIC rollcall_report rollcall_alerts rollcall_guide)
 target_include_directories(rollcall_models PUBLIC ${CMAKE_SOURCE_DIR})
 target_precompile_headers(rollcall_models REUSE_FROM rollcall_health)
 set_target_properties(rollcall_models PROPERTIES LINKER_LANGUAGE CXX)

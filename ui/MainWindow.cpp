@@ -277,7 +277,7 @@ void MainWindow::refreshWindow()
 {
     int critical = 0;
     for (const ClusterKey key : m_parts.clusters.keys())
-        critical += static_cast<int>(std::ranges::count(diagnosisOf(stableOf(*m_parts.clusters.state(key)))->problems,
+        critical += static_cast<int>(std::ranges::count(diagnosisOf(*m_parts.clusters.state(key))->problems,
                                                         Severity::Critical, &Problem::severity));
     const QString caption = m_timeline->isRewound() ? tr("Past")
                             : m_parts.opened        ? m_parts.opened->name()

@@ -17,7 +17,7 @@ NotificationLink::NotificationLink(OpenClusters &clusters, Notifications &notifi
     for (const ClusterKey key : clusters.keys())
         follow(key);
     connect(&clusters, &OpenClusters::opened, this, &NotificationLink::follow);
-    connect(&clusters, &OpenClusters::changed, this, [this](ClusterKey key) { tell(key, {}); });
+    connect(&clusters, &OpenClusters::changed, this, &NotificationLink::tell);
     connect(&clusters, &OpenClusters::closed, &notifications, &Notifications::clusterClosed);
     connect(&notifications, &Notifications::showWanted, this, &NotificationLink::show);
     connect(&notifications, &Notifications::acknowledgeWanted, this, &NotificationLink::acknowledge);
@@ -33,15 +33,16 @@ NotificationLink::NotificationLink(OpenClusters &clusters, Notifications &notifi
 void NotificationLink::follow(ClusterKey key)
 {
     if (const ClusterHistory *history = m_clusters.history(key))
-        connect(history, &ClusterHistory::incidentsChanged, this,
-                [this, key](const std::vector<IncidentChange> &changes) { tell(key, changes); });
+        connect(history, &ClusterHistory::incidentsChanged, this, [this, key] { tell(key); });
 }
 
-void NotificationLink::tell(ClusterKey key, const std::vector<IncidentChange> &changes)
+void NotificationLink::tell(ClusterKey key)
 {
     // The history may exist slightly longer than its cluster is open.
-    if (m_clusters.contains(key))
-        m_notifications.clusterChanged(key, m_clusters.state(key), changes);
+    if (!m_clusters.contains(key))
+        return;
+    ClusterHistory *history = m_clusters.history(key);
+    m_notifications.clusterChanged(key, m_clusters.state(key), history ? history->tracker() : nullptr);
 }
 
 void NotificationLink::show(ClusterKey cluster, const QList<qint64> &incidents)

@@ -26,7 +26,7 @@ public:
 
 private:
     void follow(ClusterKey key);
-    void tell(ClusterKey key, const std::vector<IncidentChange> &changes);
+    void tell(ClusterKey key);
 
     OpenClusters &m_clusters;
     Notifications &m_notifications;

@@ -18,9 +18,9 @@ const QString TestGroup = u"test"_s;
 
 bool isSame(const ClusterState &first, const ClusterState &second)
 {
-    return first.file == second.file && first.state == second.state && first.isOffline == second.isOffline &&
+    return first.file == second.file && first.confirmedState() == second.confirmedState() && first.isOffline == second.isOffline &&
            first.isPaused == second.isPaused && first.isFirstSweep == second.isFirstSweep &&
-           first.findings == second.findings;
+           first.confirmedFindings() == second.confirmedFindings();
 }
 
 } // namespace
@@ -28,10 +28,10 @@ bool isSame(const ClusterState &first, const ClusterState &second)
 Notifications::Notifications(Clock &clock, QSettings &settings, const Theme &theme, const QDBusConnection &bus,
                              QObject *parent)
     : QObject(parent),
+      m_clock(clock),
       m_settings(settings),
       m_choices(NotifySettings::load(settings)),
       m_desktop(bus),
-      m_notifier(clock, m_desktop, words::wording()),
       m_command(clock),
       m_tray(theme)
 {
@@ -48,8 +48,8 @@ Notifications::Notifications(Clock &clock, QSettings &settings, const Theme &the
     connect(&m_tray, &Tray::pauseWanted, this, &Notifications::pauseWanted);
     connect(&m_tray, &Tray::quitWanted, this, &Notifications::quitWanted);
     connect(&m_tray, &Tray::acknowledgeWanted, this, [this] {
-        for (const auto &[key, state] : m_states) {
-            const QList<qint64> ids = m_notifier.unacknowledged(key);
+        for (const auto &[key, channel] : m_channels) {
+            const QList<qint64> ids = channel.unacknowledged();
             if (!ids.isEmpty())
                 Q_EMIT acknowledgeWanted(key, ids);
         }
@@ -71,19 +71,15 @@ void Notifications::start()
     m_tray.start();
 }
 
-void Notifications::clusterChanged(ClusterKey cluster, const ClusterStatePtr &newest,
-                                   const std::vector<IncidentChange> &changes)
+void Notifications::clusterChanged(ClusterKey cluster, const ClusterStatePtr &state, IncidentTracker *incidents)
 {
-    const ClusterStatePtr state = stableOf(newest);
-    ClusterStatePtr &last = m_states[cluster];
+    if (incidents)
+        m_channels.try_emplace(cluster, cluster, *incidents, m_clock, m_desktop, m_choices.notices, words::wording())
+            .first->second.take(state);
     // Snapshots arrive up to ten times a second, and are mostly identical.
-    const bool isNew = !last || !isSame(*last, *state);
-    last = state;
-    if (!isNew && changes.empty())
+    if (const ClusterStatePtr last = std::exchange(m_states[cluster], state); last && isSame(*last, *state))
         return;
-    const QString verdict = verdictOf(*state, words::wording());
-    m_tray.setCluster(cluster, state, verdict);
-    m_notifier.take(cluster, verdict, state, changes);
+    m_tray.setCluster(cluster, state, verdictOf(*state, words::wording()));
     m_command.take(cluster, state);
 }
 
@@ -91,7 +87,8 @@ void Notifications::clusterClosed(ClusterKey cluster)
 {
     m_states.erase(cluster);
     m_tray.removeCluster(cluster);
-    m_notifier.forget(cluster);
+    if (auto closed = m_channels.extract(cluster))
+        closed.mapped().withdrawAll();
     m_command.forget(cluster);
 }
 
@@ -104,7 +101,8 @@ void Notifications::setChoices(const NotifySettings &choices)
 
 void Notifications::apply()
 {
-    m_notifier.setOptions(m_choices.notices);
+    for (auto &[key, channel] : m_channels)
+        channel.setOptions(m_choices.notices);
     m_command.setCommand(m_choices.commandList());
     applyTray();
 }

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "notify/DesktopNotices.h"
-#include "notify/Notifier.h"
-#include "notify/NotifySettings.h"
-#include "notify/StateCommand.h"
+#include "alerts/desktop/DesktopNotices.h"
+#include "alerts/desktop/DesktopChannel.h"
+#include "alerts/desktop/NotifySettings.h"
+#include "alerts/desktop/StateCommand.h"
 #include "ui/Tray.h"
 
 #include <QObject>
@@ -20,7 +20,7 @@ namespace rollcall {
 ///
 ///     Notifications notifications(clock, settings, theme);
 ///     notifications.start(); // after the window is shown
-///     notifications.clusterChanged(key, state, changes); // at each snapshot
+///     notifications.clusterChanged(key, state, &incidents); // at each snapshot
 class Notifications final : public QObject
 {
     Q_OBJECT
@@ -32,8 +32,9 @@ public:
     ~Notifications() override;
 
     void start();
-    /// `changes` are the incidents that changed since the last call; usually none.
-    void clusterChanged(ClusterKey cluster, const ClusterStatePtr &newest, const std::vector<IncidentChange> &changes);
+    /// Also call it when an incident has changed. `incidents` must live until the cluster is closed; without them, there
+    /// are no notices.
+    void clusterChanged(ClusterKey cluster, const ClusterStatePtr &state, IncidentTracker *incidents);
     void clusterClosed(ClusterKey cluster);
 
     const NotifySettings &choices() const { return m_choices; }
@@ -61,10 +62,11 @@ private:
     void apply();
     void applyTray();
 
+    Clock &m_clock;
     QSettings &m_settings;
     NotifySettings m_choices;
     DesktopNotices m_desktop;
-    Notifier m_notifier;
+    std::map<ClusterKey, DesktopChannel> m_channels;
     StateCommand m_command;
     Tray m_tray;
     std::map<ClusterKey, ClusterStatePtr> m_states;

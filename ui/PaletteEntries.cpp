@@ -54,10 +54,10 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
         const QString &group = state->file->group;
         if (!groups.contains(group.toCaseFolded()))
             entries.push_back({Wording::plain(group, 80), CommandPalette::tr("group of clusters"),
-                               stableOf(state)->state, [&shell, group] { shell.showGroup(group); }});
+                               state->confirmedState(), [&shell, group] { shell.showGroup(group); }});
         groups.insert(group.toCaseFolded());
         const QString name = Wording::plain(state->file->name, 80);
-        entries.push_back({name, CommandPalette::tr("cluster"), stableOf(state)->state,
+        entries.push_back({name, CommandPalette::tr("cluster"), state->confirmedState(),
                            follow({QStringLiteral("board"), key}), group});
         for (const TargetStatePtr &target : state->targets) {
             QStringList keywords{target->settings.url.host(), target->version.value_or(QString()), group};

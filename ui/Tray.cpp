@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/Tray.h"
+#include "health/Healthy.h"
 
 #include "ui/theme/AppIcon.h"
 #include "ui/theme/StateShape.h"
@@ -88,7 +89,7 @@ State Tray::worst() const
 {
     State worst = State::Ok;
     for (const auto &[key, cluster] : m_clusters)
-        worst = std::max(worst, cluster.state->state);
+        worst = std::max(worst, cluster.state->confirmedState());
     return worst;
 }
 
@@ -99,8 +100,7 @@ int Tray::count() const
         return 0;
     int result = 0;
     for (const auto &[key, cluster] : m_clusters)
-        result += static_cast<int>(std::count_if(cluster.state->targets.begin(), cluster.state->targets.end(),
-                                                 [state](const TargetStatePtr &each) { return each->state == state; }));
+        result += static_cast<int>(std::ranges::count(confirmedOf(*cluster.state)->targets, state, &Confirmed::Target::state));
     return result;
 }
 
@@ -109,7 +109,7 @@ QString Tray::toolTip() const
     constexpr qsizetype MostLines = 5;
     std::vector<std::pair<State, QString>> lines;
     for (const auto &[key, cluster] : m_clusters)
-        lines.emplace_back(cluster.state->state, tr("%1: %2").arg(cluster.state->file->name, cluster.verdict));
+        lines.emplace_back(cluster.state->confirmedState(), tr("%1: %2").arg(cluster.state->file->name, cluster.verdict));
     std::stable_sort(lines.begin(), lines.end(),
                      [](const auto &first, const auto &second) { return first.first > second.first; });
     QStringList text;

@@ -3,14 +3,10 @@
 #include "alerts/AlertLedger.h"
 
 #include "alerts/AlertPrivacy.h"
-#include "alerts/AlertText.h"
-#include "alerts/RecoveryProof.h"
 #include "cluster/ClusterDigest.h"
-#include "diagnosis/Report.h"
 #include "health/catalogue/Entry.h"
 #include "incidents/IncidentJson.h"
 #include "incidents/IncidentTracker.h"
-#include "notify/Notifier.h"
 
 using namespace Qt::StringLiterals;
 
@@ -44,36 +40,24 @@ QStringList causeDigests(const Incident &incident)
     return digests;
 }
 
-QString lengthOf(const Incident &incident, qint64 seconds)
-{
-    const auto text = [](qint64 length) { return Wording().duration(std::chrono::seconds(length)); };
-    const qint64 most = incident.closedAt.toSecsSinceEpoch() - incident.openedAt.toSecsSinceEpoch();
-    const qint64 felt = incident.feltSeconds();
-    return (!incident.lastSeenAt.isValid() ? u"It lasted %1."_s.arg(text(seconds))
-            : most <= seconds              ? u"It lasted at least %1."_s.arg(text(seconds))
-            : seconds > 0                  ? u"It lasted at least %1, and at most %2."_s.arg(text(seconds), text(most))
-                                           : u"It lasted at most %1."_s.arg(text(most))) +
-           (felt > 0 && text(felt) != text(seconds) ? u" Users were affected for %1."_s.arg(text(felt)) : QString());
-}
-
 /// That news is about the whole incident. The problem of the moment may be one stage of it, on the first node to fail.
 bool beginsToComeAndGo(const Incident &said, const Incident &incident)
 {
     return incident.isFlapping && !said.isFlapping && !incident.problem.id.isEmpty();
 }
 
-/// A finding takes two attempts, but users have waited since the first.
-QDateTime firstSignOf(const ClusterState &state, const Finding &finding)
-{
-    QDateTime first = finding.since;
-    for (const TargetId id : finding.targets) {
-        if (const Reachability &way = state.target(id).facts.reachability; way.kind == Reachability::Kind::Down)
-            first = std::min(first, state.utc.addMSecs((way.silentSince - state.at) / Milliseconds(1)));
-    }
-    return first;
-}
-
 } // namespace
+
+bool isWorthTelling(const Incident &incident, const QDateTime &now)
+{
+    // Checks that stay off until somebody agrees or corrects a setting. Nobody would notice that on a recorder.
+    const bool awaitsPerson =
+        incident.severity == Severity::Unknown &&
+        (incident.code == Code::SecretUntrusted || (incident.code == Code::SelfPath && incident.evidence->answer.isUnsent));
+    const bool isBad = incident.severity >= Severity::Warning || incident.code == Code::SelfOffline || awaitsPerson;
+    const bool isSilenced = incident.isInMaintenance || incident.isAcknowledged(now);
+    return isBad && incident.isRoot() && !isSilenced;
+}
 
 AlertLedger::AlertLedger(Severity least, const QJsonObject &stored) : m_least(least), m_step(stored[u"step"].toObject())
 {
@@ -145,7 +129,7 @@ void AlertLedger::handBack(const OtherSender &recorder)
     }
 }
 
-QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
+std::vector<Alert> AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
                              const QJsonObject &step, TimePoint now, const OtherSender &recorder)
 {
     if (state->isPaused || state->isFirstSweep || (!incidents.hasLooked() && !state->isOffline))
@@ -182,7 +166,7 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
             tellEnd(told, incident);
         return !incident.isOpen();
     });
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*state));
+    const DiagnosisPtr diagnosis = diagnosisOf(*state);
     auto settledAt = std::exchange(m_settledAt, {});
     auto awaited = std::exchange(m_awaitedSince, {});
     for (const IncidentTrack &track : incidents.tracks()) {
@@ -200,7 +184,7 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
             !problem || now >= (m_settledAt[incident.key] =
                                     settledAt.try_emplace(incident.key, now + Settling - age).first->second);
         const bool waitsForPerson = std::ranges::any_of(incident.rows(), isOfGuide, &Incident::code);
-        if (incident.id == 0 || !isSettled || !Notifier::isWorthTelling(incident, state->utc) ||
+        if (incident.id == 0 || !isSettled || !isWorthTelling(incident, state->utc) ||
             (!waitsForPerson && std::max(problem ? problem->severity : incident.severity, Severity::Warning) < m_least))
             continue;
         const auto told = std::ranges::find(m_told, incident.key, [](const Told &each) { return each.current.key; });
@@ -215,8 +199,6 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
     }
     if (m_least <= Severity::Warning)
         takeStep(step);
-    for (QJsonValueRef alert : m_due)
-        alert = withoutPeople(alert.toObject(), *state);
     return std::exchange(m_due, {});
 }
 
@@ -236,7 +218,7 @@ bool AlertLedger::leavesTo(const OtherSender &recorder, const Incident &incident
             Told &told = m_told.emplace_back();
             told.said.problem.id = *id;
             tell(told, incident, problem, now);
-            m_due.removeLast();
+            m_due.pop_back();
             told.isLeft = true;
         }
         return true;
@@ -266,9 +248,7 @@ bool AlertLedger::endsAsEffect(Told &effect, const Told &cause, TimePoint now)
     ended.turn(ended.closedAt, {});
     ended.harms.clear();
     tellEnd(effect, ended);
-    QJsonObject alert = m_due.last().toObject();
-    alert[u"partOf"] = cause.said.problem.id;
-    m_due.replace(m_due.size() - 1, alert);
+    m_due.back().partOf = cause.said.problem.id;
     return true;
 }
 
@@ -303,7 +283,7 @@ bool AlertLedger::isUpdateDue(const Told &told, const Incident &incident, const 
 
 void AlertLedger::tell(Told &told, const Incident &incident, const Problem *problem, TimePoint now)
 {
-    const ClusterState &state = stableOf(*m_state);
+    const ClusterState &state = *m_state;
     const ProblemStory story = problem ? storyOf(state, *problem) : incident.problem.story();
     const UserImpact impact = problem ? userImpactOf(state, *problem) : incident.problem.impact.value_or(UserImpact());
     ProblemSummary summary = problem ? ProblemSummary::of(*state.file, *problem, story) : incident.problem;
@@ -316,19 +296,13 @@ void AlertLedger::tell(Told &told, const Incident &incident, const Problem *prob
     summary.since = incident.openedAt;
     summary.setImpact(impact);
     const bool isUpdate = !before.problem.isEmpty() && !told.isUnverified;
-    QJsonObject alert = alertOn(isUpdate ? u"changed"_s : u"opened"_s, toJson(summary));
-    alert[u"cause"] = story.sentence;
-    for (const AbandonedProcedure &each : m_abandoned) {
-        if (problem && each.hasLeft(*state.file, *problem))
-            alert[u"abandoned"] =
-                QJsonObject{{u"title"_s, each.title},
-                            {u"step"_s, each.step},
-                            {u"runBy"_s, each.owner},
-                            {u"since"_s, firstSignOf(state, problem->cause()).toUTC().toString(Qt::ISODateWithMs)}};
-    }
-    if (incident.isFlapping && !before.isFlapping)
-        alert[u"detail"] = u"It comes and goes. The next message follows when it gets worse, stays or is over."_s;
-    m_due.append(alert);
+    m_due.push_back({.event = isUpdate ? Alert::Event::Changed : Alert::Event::Opened,
+                     .state = m_state,
+                     .incident = incident,
+                     .summary = summary,
+                     .problem = problem ? std::optional(*problem) : std::nullopt,
+                     .cause = story.sentence,
+                     .beginsToComeAndGo = incident.isFlapping && !before.isFlapping});
 
     // What comes and goes is news once.
     const auto joined = [](QStringList all) {
@@ -357,21 +331,7 @@ void AlertLedger::tellEnd(const Told &told, const Incident &incident)
     problem.id = said.id;
     problem.since = incident.openedAt;
     problem.impact = last.impact ? last.impact : said.impact;
-    const QDateTime end = incident.lastSeenAt.isValid() ? incident.lastSeenAt : incident.course.back().at;
-    const qint64 seconds = std::max<qint64>(0, end.toSecsSinceEpoch() - incident.openedAt.toSecsSinceEpoch());
-    QJsonObject alert = alertOn(u"resolved"_s, toJson(problem));
-    alert[u"durationSeconds"] = seconds;
-    alert[u"detail"] = incident.obstacle.isEmpty() ? lengthOf(incident, seconds)
-                                                   : u"%1, so this may not be over."_s.arg(incident.obstacle);
-    if (!incident.obstacle.isEmpty())
-        alert[u"unverified"] = true;
-    else if (const QString proof = proofOfRecovery(*m_state, incident); !proof.isEmpty())
-        alert[u"proof"] = proof;
-    if (!incident.obstacle.isEmpty() && !incident.isOpen())
-        alert[u"removed"] = true;
-    if (!diagnosisOf(stableOf(*m_state))->problems.empty())
-        alert[u"stillOpen"] = headlineOf(stableOf(*m_state));
-    m_due.append(alert);
+    m_due.push_back({Alert::Event::Resolved, m_state, incident, problem});
 }
 
 void AlertLedger::takeStep(const QJsonObject &step)
@@ -379,18 +339,10 @@ void AlertLedger::takeStep(const QJsonObject &step)
     if (step.value("id"_L1) == m_step.value("id"_L1))
         return;
     if (!m_step.isEmpty())
-        m_due.append(alertOn(u"resolved"_s, m_step));
+        m_due.push_back({.event = Alert::Event::Resolved, .state = m_state, .step = m_step});
     if (!step.isEmpty())
-        m_due.append(alertOn(u"opened"_s, step));
+        m_due.push_back({.event = Alert::Event::Opened, .state = m_state, .step = step});
     m_step = step;
-}
-
-QJsonObject AlertLedger::alertOn(const QString &event, const QJsonObject &problem) const
-{
-    QJsonObject alert = newAlert(event, m_state->file->name, m_state->utc);
-    alert.insert(u"impact"_s, toJson(userImpactOf(stableOf(*m_state))));
-    alert.insert(u"problem"_s, problem);
-    return alert;
 }
 
 } // namespace rollcall

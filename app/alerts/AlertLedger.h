@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/AbandonedProcedure.h"
+#include "alerts/Alert.h"
 #include "alerts/sharing/AlertSilences.h"
 #include "alerts/sharing/OtherSender.h"
 #include "diagnosis/UserImpact.h"
@@ -14,8 +14,11 @@ namespace rollcall {
 
 class IncidentTracker;
 
-/// What one channel was last told of each incident, and so what it has yet to be told. Unlike a desktop notice, a
-/// message cannot be replaced or withdrawn, so each opening gets a closing, also after a restart.
+/// Whether it is bad enough, no effect of another, and not silenced.
+bool isWorthTelling(const Incident &incident, const QDateTime &now);
+
+/// What one channel was last told of each incident, and so what it has yet to be told. A message cannot be withdrawn,
+/// so each opening gets a closing, also after a restart.
 class AlertLedger
 {
 public:
@@ -37,11 +40,8 @@ public:
     /// Leaves to the recorder the alerts that both have opened, so that neither ends what the other holds open.
     void handBack(const OtherSender &recorder);
 
-    /// The alert on a problem names the procedure that has left it behind.
-    void setAbandoned(std::vector<AbandonedProcedure> procedures) { m_abandoned = std::move(procedures); }
-
     /// Returns the alerts that are due. Call it every second or so. `step`: see waitingStepOf().
-    QJsonArray take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
+    std::vector<Alert> take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
                     const QJsonObject &step, TimePoint now, const OtherSender &recorder = {});
 
 private:
@@ -65,7 +65,6 @@ private:
     void tell(Told &told, const Incident &incident, const Problem *problem, TimePoint now);
     void tellEnd(const Told &told, const Incident &incident);
     void takeStep(const QJsonObject &step);
-    QJsonObject alertOn(const QString &event, const QJsonObject &problem) const;
 
     Severity m_least;
     ClusterStatePtr m_state;
@@ -73,9 +72,8 @@ private:
     std::list<Told> m_told;
     std::map<QString, TimePoint> m_settledAt;    ///< by the incident's key
     std::map<QString, TimePoint> m_awaitedSince; ///< what the recorder has yet to tell
-    std::vector<AbandonedProcedure> m_abandoned;
     QJsonObject m_step; ///< the waiting step that was told
-    QJsonArray m_due;
+    std::vector<Alert> m_due;
     bool m_hasChanged = false;
 };
 

@@ -8,7 +8,7 @@
 
 namespace rollcall {
 
-// An alert is the JSON that a webhook gets. The other channels get a text made from it, in English like the JSON.
+// A queued alert is the JSON that a webhook gets. Chat and mail get a text made from it, in English like the JSON.
 
 /// `event` is `opened`, `changed`, `resolved` or `test`. The caller fills in `impact`, `problem` and `detail`.
 QJsonObject newAlert(const QString &event, const QString &cluster, const QDateTime &at);

@@ -95,13 +95,12 @@ void Outbox::turn(const ClusterStatePtr &state, IncidentTracker &incidents, cons
     if (m_ledger && (!m_mustVisit || isDiskStuck)) {
         if (m_queue.isEmpty()) // or an opening could arrive after the recorder's ending
             m_ledger->handBack(recorder);
-        m_ledger->setAbandoned(abandoned);
-        const QJsonArray alerts = m_ledger->take(state, incidents, silences, step, now, recorder);
-        for (const QJsonValue alert : alerts) {
-            if (isMeantFor(m_access, alert.toObject()))
-                m_queue.add(alert.toObject());
+        const std::vector<Alert> alerts = m_ledger->take(state, incidents, silences, step, now, recorder);
+        for (const Alert &alert : alerts) {
+            if (const QJsonObject json = toJson(alert, abandoned); isMeantFor(m_access, json))
+                m_queue.add(json);
         }
-        m_isUnsaved = m_ledger->takeChange() || m_isUnsaved || !alerts.isEmpty();
+        m_isUnsaved = m_ledger->takeChange() || m_isUnsaved || !alerts.empty();
     }
     if (m_isUnsaved || m_mustVisit || now - m_visitedAt >= QueueFile::VisitInterval)
         visit();

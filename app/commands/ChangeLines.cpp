@@ -93,8 +93,8 @@ private:
 /// What people are told of, and all that follows from it, directly or not.
 std::vector<Finding> withConsequences(const ClusterState &state)
 {
-    std::vector<Finding> listed = stableOf(state).findings;
-    while (state.stable) {
+    std::vector<Finding> listed = state.confirmedFindings();
+    while (state.confirmed) {
         std::vector<Finding> more = missing(state.findings, listed, isSameSubject);
         const Causes causes(*state.file, listed);
         std::erase_if(more, [&causes](const Finding &finding) { return !causes.causeOf(finding, finding.severity); });
@@ -130,7 +130,7 @@ QString plainLine(const ClusterState &state, const std::vector<ChangeLine> &fail
     for (const ChangeLine &failover : failovers)
         news += failover.text + u". "_s;
     return state.utc.toUTC().toString(Qt::ISODate) + u"  "_s +
-           out.coloured(state.state, stateName(state.state).leftJustified(10)) + news +
+           out.coloured(state.confirmedState(), stateName(state.confirmedState()).leftJustified(10)) + news +
            Wording::plain(verdictOf(state), 2000) + u'\n';
 }
 
@@ -159,20 +159,19 @@ std::optional<QString> ChangeLines::lineFor(const ClusterState &state, const Out
 {
     if (state.isFirstSweep)
         return std::nullopt;
-    const ClusterState &stable = stableOf(state);
-    std::vector<Finding> findings = m_isJson ? withConsequences(state) : stable.findings;
+    std::vector<Finding> findings = m_isJson ? withConsequences(state) : state.confirmedFindings();
     const Change change = changeBetween(*state.file, m_said, findings);
     const bool isSentenceNew = state.changedAt.isValid() ? state.changedAt != m_changedAt : !change.isEmpty();
-    QString evidence = m_isJson && !m_isQuiet ? evidenceMark(stable) : QString();
+    QString evidence = m_isJson && !m_isQuiet ? evidenceMark(state) : QString();
     const std::vector<ChangeLine> failovers = takeFailovers(state);
     const bool isChanged =
         !failovers.empty() || isSentenceNew || (m_isJson && !change.isEmpty()) || evidence != m_evidence;
-    const bool isNews = !m_saidAs || *m_saidAs != stable.state || (!m_isQuiet && isChanged);
+    const bool isNews = !m_saidAs || *m_saidAs != state.confirmedState() || (!m_isQuiet && isChanged);
     if (!isNews)
         return std::nullopt;
-    const QString text = m_isJson ? jsonLine(stable, findings, change, failovers) : plainLine(stable, failovers, out);
+    const QString text = m_isJson ? jsonLine(state, findings, change, failovers) : plainLine(state, failovers, out);
     m_said = std::move(findings);
-    m_saidAs = stable.state;
+    m_saidAs = state.confirmedState();
     m_evidence = std::move(evidence);
     m_changedAt = state.changedAt;
     return text;
@@ -186,7 +185,7 @@ QString ChangeLines::jsonLine(const ClusterState &state, const std::vector<Findi
         promotions.append(QJsonObject{{u"at"_s, at.toString(Qt::ISODateWithMs)}, {u"text"_s, text}});
     QJsonObject fields{{u"at"_s, state.utc.toUTC().toString(Qt::ISODateWithMs)},
                        {u"cluster"_s, state.file->name},
-                       {u"state"_s, stateName(state.state)},
+                       {u"state"_s, stateName(state.confirmedState())},
                        {u"verdict"_s, verdictOf(state)},
                        {u"changed"_s, Listing(*state.file, findings).toArray(change.changed)},
                        {u"resolved"_s, Listing(*state.file, m_said).toArray(change.resolved)}};

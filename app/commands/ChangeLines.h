@@ -25,7 +25,7 @@ struct Change
 Change changeBetween(const ClusterFile &file, const std::vector<Finding> &before, const std::vector<Finding> &now);
 
 /// Formats the output of `watch` and `replay`: one line for each change of the state or, unless quiet, of what people
-/// are told; see stableOf(). JSON also has a line for each change of the findings that leaves the sentence as it is.
+/// are told; see Confirmed. JSON also has a line for each change of the findings that leaves the sentence as it is.
 /// A failover of the database gets a line even if it caused no finding.
 class ChangeLines
 {

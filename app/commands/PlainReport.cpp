@@ -96,10 +96,9 @@ QString problemLines(const ClusterState &state, const std::vector<Problem> &prob
 
 } // namespace
 
-QString plainReport(const ClusterState &newest, const Output &output)
+QString plainReport(const ClusterState &state, const Output &output)
 {
     const Wording wording;
-    const ClusterState &state = newest.state == stableOf(newest).state ? stableOf(newest) : newest;
     const DiagnosisPtr diagnosis = diagnosisOf(state);
     QString text = problemLines(state, diagnosis->problems, output);
     if (text.isEmpty()) {

@@ -70,7 +70,7 @@ ReplayCommand::Outcome ReplayCommand::readThrough() const
         return outcome;
     }
     if (lines.hasSpoken())
-        outcome.status = exitStatus(stableOf(*replay.state()).state);
+        outcome.status = exitStatus(replay.state()->confirmedState());
     return outcome;
 }
 

@@ -259,7 +259,7 @@ void WatchCommand::finish(bool hasResult)
 {
     if (std::exchange(m_isFinished, true))
         return;
-    Q_EMIT finished(hasResult ? exitStatus(stableOf(*m_engine->watch().state()).state) : ExitUnknown);
+    Q_EMIT finished(hasResult ? exitStatus(m_engine->watch().state()->confirmedState()) : ExitUnknown);
 }
 
 } // namespace rollcall

@@ -90,12 +90,12 @@ bool Causes::isNoNodeServing() const
 const Finding *Causes::causeOf(const Finding &effect, Severity atLeast) const
 {
     const Finding *deepest = nullptr;
+    const bool isOfUsers = isOfActivity(effect.code) || entryOf(effect.code).rank == Rank::Requests;
     // What a part had broken before is not the work of a fault that came later.
     const auto placeOf = [&](const Finding &cause) {
         const Rank rank = isStarved(cause) ? Rank::Overload : entryOf(cause.code).rank;
-        return std::pair(isOfActivity(effect.code) && (rank > Rank::Component ||
-                                                       effect.since.msecsTo(cause.since) > 2 * m_file.interval.count()),
-                         rank);
+        const bool cameLater = effect.since.msecsTo(cause.since) > 2 * m_file.interval.count();
+        return std::pair(isOfUsers && (rank > Rank::Component || cameLater), rank);
     };
     const auto consider = [&](const Finding *cause) {
         if (cause != &effect && cause->severity >= atLeast && (!deepest || placeOf(*cause) < placeOf(*deepest)) &&

@@ -61,7 +61,7 @@ ChangeReach::ChangeReach(const ClusterState &state, const Problem &problem)
     for (const auto *findings : {&problem.roots, &problem.effects})
         std::ranges::for_each(*findings, std::bind_front(&ChangeReach::addSymptom, this));
     // The other errors of that time may belong to another problem.
-    if (m_topics.contains(u"requests"_s) && diagnosisOf(stableOf(state))->problems.size() == 1) {
+    if (m_topics.contains(u"requests"_s) && diagnosisOf(state)->problems.size() == 1) {
         for (const ServerQuote &quote : quotesOf(state, problem))
             m_words += u'\n' + quote.text;
     }

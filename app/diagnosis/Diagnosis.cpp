@@ -261,7 +261,8 @@ Diagnosis diagnose(const ClusterFile &file, const std::vector<Finding> &findings
 
 DiagnosisPtr diagnosisOf(const ClusterState &state)
 {
-    return state.diagnosis ? state.diagnosis : std::make_shared<const Diagnosis>(diagnose(*state.file, state.findings));
+    return state.diagnosis ? state.diagnosis
+                           : std::make_shared<const Diagnosis>(diagnose(*state.file, state.confirmedFindings()));
 }
 
 std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetState &target)
@@ -269,7 +270,7 @@ std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetS
     if (target.findings.size() == 1)
         return {&target.findings.front()};
     std::multimap<std::tuple<bool, bool, int, bool, bool, Rank>, const Finding *> places;
-    const DiagnosisPtr diagnosis = target.findings.empty() ? nullptr : diagnosisOf(stableOf(state));
+    const DiagnosisPtr diagnosis = target.findings.empty() ? nullptr : diagnosisOf(state);
     for (const Finding &finding : target.findings) {
         const bool isEffect = std::ranges::any_of(diagnosis->problems, [&finding](const Problem &problem) {
             return std::ranges::any_of(problem.effects, std::bind_front(isSameToPeople, std::cref(finding)));
@@ -289,8 +290,8 @@ std::vector<PartState> diagnosedParts(const ClusterState &state)
 {
     if (const Judgement *made = state.judgement.made.get(); made && made->parts)
         return *made->parts;
-    std::vector<PartState> parts = partsOf(stableOf(state));
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    std::vector<PartState> parts = partsOf(state);
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
     for (PartState &part : parts) {
         if (std::ranges::none_of(diagnosis->problems, [&part](const Problem &each) {
                 return (each.part && PartSubject{each.part}.isSamePart({part.type})) ||
@@ -310,8 +311,6 @@ bool judgeNext(const ClusterState &state)
         made = std::make_shared<Judgement>(Judgement{{}, activitiesOf(state), {}});
     } else if (!made->parts) {
         made->parts = diagnosedParts(state);
-        if (state.stable) // both are those of the stable state
-            state.stable->judgement.made = std::make_shared<Judgement>(*made);
     } else {
         made->coverage = coverageOf(state);
     }

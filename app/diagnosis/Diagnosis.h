@@ -39,7 +39,7 @@ struct Problem
 struct Diagnosis
 {
     std::vector<Problem> problems; ///< worst first
-    /// For each of the findings, the index of its problem; -1: none.
+    /// For each of the findings that it is of, the index of its problem; -1: none.
     std::vector<int> problemOf;
 
     /// Whether the finding at `index` names the target only because it sees the fault of another.
@@ -49,12 +49,12 @@ using DiagnosisPtr = std::shared_ptr<const Diagnosis>;
 
 /// Sorts findings into problems. Pure. Among problems that weigh the same, the order of the findings decides.
 Diagnosis diagnose(const ClusterFile &file, const std::vector<Finding> &findings);
-/// That of this very state, not of its stable one. Made on the spot for a state that no running watch has made.
+/// That of the confirmed findings. Made on the spot for a state that no running watch has made.
 DiagnosisPtr diagnosisOf(const ClusterState &state);
 
 /// The findings of a target in reading order: the worst first, and causes before what the diagnosis explains.
 std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetState &target);
-/// Those of the stable state. A part that only passes on the fault of another is unknown.
+/// A part that only passes on the fault of another is unknown.
 std::vector<PartState> diagnosedParts(const ClusterState &state);
 
 /// Makes the next part of the Judgement of a state that nobody else has yet. False once it is complete.

@@ -145,7 +145,7 @@ MemberStandings standingsOf(const ClusterState &state)
 MemberStandings storedStandingsOf(const ClusterState &state)
 {
     ReportedLists lists;
-    for (const Finding &finding : state.findings)
+    for (const Finding &finding : state.confirmedFindings())
         lists.add(*state.file, finding);
     if (state.isOffline || !lists.isReadable)
         return {};

@@ -2,13 +2,83 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/OpenQuestions.h"
 #include "diagnosis/Blame.h"
+#include "diagnosis/Causes.h"
 #include "health/activities/ActivityLedger.h"
+#include "health/catalogue/Entry.h"
 #include <algorithm>
 #include <set>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
+
+namespace {
+
+/// Whether its thorough health check has failed once, and is being repeated.
+bool isRetried(const TargetStatePtr &target)
+{
+    const TargetFacts &facts = target->facts;
+    return facts.reachability.isLive() && std::ranges::any_of(facts.failedRuns, [&facts](const auto &entry) {
+               const auto spec = facts.specs.find(entry.first);
+               return !entry.second.isSure && spec != facts.specs.end() && spec->second->isThorough;
+           });
+}
+
+} // namespace
+
+OpenQuestions::OpenQuestions(const ClusterState &state, bool areListsOpen)
+    : m_state(state), m_areListsOpen(areListsOpen)
+{
+    for (const TargetStatePtr &target : state.targets) {
+        if (isAskedAgain(*target))
+            m_asked.insert(m_asked.end(), target->id);
+    }
+}
+
+bool OpenQuestions::concernTargetOf(const Finding &finding) const
+{
+    if (isShared(finding.code))
+        return isAnyAskedAgain();
+    return std::ranges::any_of(finding.targets, [this](TargetId id) { return m_asked.contains(id); });
+}
+
+bool OpenQuestions::isAnyPeerAwaited(const Finding &finding, TimePoint since) const
+{
+    const QString &product = m_state.target(finding.targets.front()).settings.product;
+    return std::ranges::any_of(m_state.targets, [&](const TargetStatePtr &target) {
+        const bool isPeer = target->settings.isNode() && target->settings.product == product &&
+                            !std::ranges::contains(finding.targets, target->id);
+        return isPeer && target->facts.reachability.isLive() && reportedAt(*target) < since;
+    });
+}
+
+bool OpenQuestions::concern(const Finding &finding, TimePoint since) const
+{
+    const Entry &entry = entryOf(finding.code);
+    if (entry.rank == Rank::Computer || entry.wait == Wait::Nothing)
+        return false;
+    if (entry.wait == Wait::Outages || entry.scope == Scope::Proxy ? isAnyAskedAgain() : concernTargetOf(finding))
+        return true;
+    if (m_areListsOpen && mayExplain(Code::ClusterSplit, finding.code))
+        return true;
+    if (mayExplain(Code::ComponentFailed, finding.code) && std::ranges::any_of(m_state.targets, isRetried))
+        return true;
+    if (entry.wait == Wait::Peers && !finding.targets.empty())
+        return isAnyPeerAwaited(finding, since);
+    if (entry.hold != Hold::Cause || finding.certainty == Finding::Certainty::Confirmed)
+        return false;
+    // A node that has just died still counts as live.
+    return std::ranges::any_of(finding.targets, [&](TargetId id) {
+        const Reachability &way = m_state.target(id).facts.reachability;
+        return way.isLive() && way.lastAnswer < since;
+    });
+}
+
+bool OpenQuestions::areOverdue(TimePoint since, Milliseconds hold) const
+{
+    const ClusterFile &file = *m_state.file;
+    return m_state.at - since > hold + file.retryAfter + file.interval + file.timeout;
+}
 
 bool isListLate(const TargetStatePtr &target)
 {
@@ -26,6 +96,13 @@ bool isAskedAgain(const TargetState &target)
            (reachability.kind == Reachability::Kind::Unknown && reachability.lastContactUtc.isValid());
 }
 
+bool isStillUnwell(const TargetState &node)
+{
+    const TargetFacts &facts = node.facts;
+    const bool hasReported = facts.health && facts.health->at >= facts.reachability.answersSince;
+    return facts.reachability.beganWhileWatched && !hasReported && !isUrlWell(facts);
+}
+
 TimePoint lastRun(const TargetState &target, bool ProbeInfo::*mark)
 {
     TimePoint last = TimePoint::min();
@@ -41,14 +118,6 @@ TimePoint reportedAt(const TargetState &target)
 {
     const TimePoint thorough = lastRun(target, &ProbeInfo::isThorough);
     return thorough == TimePoint::min() ? lastRun(target, &ProbeInfo::isPrimary) : thorough;
-}
-
-bool isRetried(const TargetState &target)
-{
-    return std::any_of(target.facts.failedRuns.begin(), target.facts.failedRuns.end(), [&](const auto &entry) {
-        const auto spec = target.facts.specs.find(entry.first);
-        return !entry.second.isSure && spec != target.facts.specs.end() && spec->second->isThorough;
-    });
 }
 
 double countedFailures(const ClusterState &state)
@@ -69,6 +138,11 @@ bool doHashesDiffer(const ClusterState &state, const Finding &mismatch)
         }
     }
     return hashes.size() > 1;
+}
+
+bool doVersionsDiffer(const ClusterState &state)
+{
+    return std::ranges::contains(state.findings, Code::VersionMismatch, &Finding::code);
 }
 
 } // namespace rollcall

@@ -42,7 +42,7 @@ public:
         : m_state(state), m_problem(problem), m_own(ownTopicOf(problem)), m_activities(problem.activities())
     {
         const Finding &cause = problem.cause();
-        const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+        const DiagnosisPtr diagnosis = diagnosisOf(state);
         for (const Problem &other : diagnosis->problems) {
             if (other.id != problem.id)
                 m_foreign << ownTopicOf(other) << *other.cause().evidence->logged.digest;

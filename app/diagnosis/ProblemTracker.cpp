@@ -1,13 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ProblemTracker.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartKind.h"
+#include "diagnosis/ProblemFaults.h"
 #include "health/wording/ChangePhrases.h"
-#include <QHash>
 #include <QSet>
 #include <algorithm>
-#include <span>
+#include <ranges>
 
 namespace rollcall {
 
@@ -17,68 +15,44 @@ constexpr Milliseconds LookBack = std::chrono::minutes(30);
 /// Some changes are only learnt of a while after they were made.
 constexpr Milliseconds LateNews = std::chrono::minutes(5);
 
-/// What identifies a problem across states, the surest first.
-enum class Mark { Cause, Finding, Blamed };
-
-QStringList marksOf(const ClusterFile &file, const Problem &problem, Mark kind)
+/// The fault groups of the first few findings; see TargetFault::kin().
+QSet<QString> kinAmong(const ClusterFile &file, const std::vector<Finding> &findings)
 {
-    constexpr std::size_t Most = 50;
-    QStringList marks;
-    const auto add = [&](const QString &what, std::span<const TargetId> targets) {
-        for (const TargetId id : targets.first(std::min(targets.size(), Most)))
-            marks.append(what + u' ' + file.targetName(id));
-    };
-    const auto addAll = [&](std::span<const Finding> findings) {
-        for (const Finding &finding : findings.first(std::min(findings.size(), Most))) {
-            const QString what = codeName(finding.code) + finding.evidence->subject.text();
-            if (finding.targets.empty() || isShared(finding.code) || finding.code == Code::DatabaseBlocked)
-                marks.append(what);
-            else
-                add(what, finding.targets);
-        }
-    };
-    if (kind == Mark::Blamed)
-        add({}, problem.affected());
-    else
-        addAll(problem.roots);
-    if (kind == Mark::Finding)
-        addAll(problem.effects);
-    return marks;
-}
-
-/// That two problems are on the same nodes does not make the fault of one part that of another.
-bool mayBecome(const Problem &old, const Problem &next)
-{
-    const auto isOwnMatter = [](const Problem &each) { return each.part && each.part->isOptional; };
-    return old.part && next.part ? old.part->kind == next.part->kind
-                                 : !(isOwnMatter(old) && familyOf(old.cause().code) == Family::Logs);
+    constexpr int Most = 50;
+    QSet<QString> kin;
+    for (const Finding &finding : findings | std::views::take(Most))
+        kin += kinOf(faultsOf(file, finding));
+    return kin;
 }
 
 } // namespace
 
+/// A problem continues the one whose cause it shares, or else any of its faults.
 std::vector<const Problem *> ProblemTracker::predecessors(const ClusterFile &file,
                                                           const std::vector<Problem> &problems) const
 {
     std::vector<const Problem *> found(problems.size());
     QSet<const Problem *> taken;
-    for (const Mark kind : {Mark::Cause, Mark::Finding, Mark::Blamed}) {
+    for (const bool isByCause : {true, false}) {
         if (!m_last || taken.size() == std::min(std::ssize(problems), std::ssize(m_last->problems)))
             break;
+        const auto faultsIn = [isByCause](const ClusterFile &its, const Problem &problem) {
+            return kinAmong(its, problem.roots) + (isByCause ? QSet<QString>() : kinAmong(its, problem.effects));
+        };
         std::multimap<QString, const Problem *> known;
         for (const Problem &old : m_last->problems) {
-            for (const QString &mark : marksOf(*m_file, old, kind))
-                known.emplace(mark, &old);
+            for (const QString &kin : faultsIn(*m_file, old))
+                known.emplace(kin, &old);
         }
         for (std::size_t i = 0; i < problems.size(); ++i) {
-            for (const QString &mark : marksOf(file, problems[i], kind)) {
-                const auto [first, last] = known.equal_range(mark);
-                const auto free = std::find_if(first, last, [&](const auto &each) {
-                    return !taken.contains(each.second) &&
-                           (kind != Mark::Blamed || mayBecome(*each.second, problems[i]));
-                });
-                if (!found[i] && free != last)
-                    found[i] = *taken.insert(free->second);
+            for (const QString &kin : found[i] ? QSet<QString>() : faultsIn(file, problems[i])) {
+                for (auto [each, last] = known.equal_range(kin); each != last; ++each) {
+                    if (!taken.contains(each->second) && (!found[i] || each->second < found[i]))
+                        found[i] = each->second; // the worst, whatever the order of the set
+                }
             }
+            if (found[i])
+                taken.insert(found[i]);
         }
     }
     return found;
@@ -120,7 +94,7 @@ void ProblemTracker::follow(ClusterState &state)
     if (state.isFirstSweep || state.isOffline)
         return;
     noteChanges(state);
-    const auto diagnosis = std::make_shared<Diagnosis>(*diagnosisOf(stableOf(state)));
+    const auto diagnosis = std::make_shared<Diagnosis>(*diagnosisOf(state));
     const std::vector<const Problem *> before = predecessors(*state.file, diagnosis->problems);
     QSet<QString> ids;
     for (const Problem *old : before)
@@ -143,13 +117,7 @@ void ProblemTracker::follow(ClusterState &state)
     }
     m_last = diagnosis;
     m_file = state.file;
-    if (!state.stable) {
-        state.diagnosis = diagnosis;
-    } else if (!before.empty()) {
-        const auto stable = std::make_shared<ClusterState>(*state.stable);
-        stable->diagnosis = diagnosis;
-        state.stable = stable;
-    }
+    state.diagnosis = diagnosis;
 }
 
 } // namespace rollcall

@@ -13,7 +13,7 @@ namespace rollcall {
 class ProblemTracker
 {
 public:
-    /// Sets the diagnosis of the state's stable state.
+    /// Completes the state's diagnosis.
     void follow(ClusterState &state);
 
 private:

@@ -240,7 +240,7 @@ QString headlineOf(const ClusterFile &file, const Problem &problem, const Wordin
 
 QString headlineOf(const ClusterState &state, const Wording &wording)
 {
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
     if (!diagnosis->problems.empty())
         return headlineOf(*state.file, diagnosis->problems.front(), wording);
     const QString verdict = verdictOf(state, wording);

@@ -24,7 +24,7 @@ struct ProblemStory
 
 ProblemStory storyOf(const ClusterState &state, const Problem &problem, const Wording &wording = {});
 QString headlineOf(const ClusterFile &file, const Problem &problem, const Wording &wording = {});
-/// That of the worst problem of the stable state; without one, the verdict.
+/// That of the worst problem; without one, the verdict.
 QString headlineOf(const ClusterState &state, const Wording &wording = {});
 bool isEnglish(const Wording &wording);
 bool isSaidIn(const QString &text, const QString &sentence);

@@ -222,18 +222,17 @@ QJsonArray deliveries(const ClusterState &state)
 
 void addDiagnosis(QJsonObject &report, const ClusterState &state)
 {
-    const ClusterState &stable = stableOf(state);
-    const DiagnosisPtr diagnosis = diagnosisOf(stable);
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
     QJsonArray problems;
     for (const Problem &problem : diagnosis->problems) {
-        ProblemSummary summary = ProblemSummary::of(*stable.file, problem, storyOf(stable, problem));
-        summary.setImpact(userImpactOf(stable, problem));
+        ProblemSummary summary = ProblemSummary::of(*state.file, problem, storyOf(state, problem));
+        summary.setImpact(userImpactOf(state, problem));
         problems.append(toJson(summary));
     }
-    report.insert(u"headline"_s, headlineOf(stable));
-    report.insert(u"impact"_s, toJson(userImpactOf(stable)));
+    report.insert(u"headline"_s, headlineOf(state));
+    report.insert(u"impact"_s, toJson(userImpactOf(state)));
     report.insert(u"problems"_s, problems);
-    report.insert(u"parts"_s, toJson(diagnosedParts(stable)));
+    report.insert(u"parts"_s, toJson(diagnosedParts(state)));
 }
 
 QJsonObject toReport(const ClusterState &state)

@@ -100,7 +100,7 @@ public:
           m_findings(findings),
           m_phrases(wording.language(), state.file.get())
     {
-        const std::vector<Finding> drained = Regression::drainedIn(state.findings);
+        const std::vector<Finding> drained = Regression::drainedIn(state.confirmedFindings());
         std::erase_if(m_findings, [&drained](const Finding &each) { return Regression::isOutOfReach(each, drained); });
         for (const TargetStatePtr &target : state.targets) {
             if (countsForUsers(*state.file, target->id))
@@ -471,9 +471,9 @@ std::vector<ActivityState> withOutage(std::vector<ActivityState> activities, con
 
 std::vector<ActivityState> feltActivitiesOf(const ClusterState &state)
 {
-    const ClusterState &stable = stableOf(state);
-    return stable.findings.empty() ? activitiesOf(state)
-                                   : withOutage(activitiesOf(state), ImpactJudge(stable, stable.findings, {}).judge());
+    const std::vector<Finding> &findings = state.confirmedFindings();
+    return findings.empty() ? activitiesOf(state)
+                            : withOutage(activitiesOf(state), ImpactJudge(state, findings, {}).judge());
 }
 
 const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> lists)
@@ -497,7 +497,7 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
 
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording)
 {
-    const ImpactJudge judge(stableOf(state), stableOf(state).findings, wording);
+    const ImpactJudge judge(state, state.confirmedFindings(), wording);
     UserImpact impact = judge.judge();
     impact.activities = toJson(withOutage(judge.activities, impact));
     return impact;
@@ -505,18 +505,17 @@ UserImpact userImpactOf(const ClusterState &state, const Wording &wording)
 
 UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const Wording &wording)
 {
-    const ClusterState &stable = stableOf(state);
     std::vector<Finding> own = problem.roots;
     own.insert(own.end(), problem.effects.begin(), problem.effects.end());
     const auto lossesIn = [](const std::vector<Finding> &all) {
         return std::ranges::count(all, Code::ActivityFailing, &Finding::code);
     };
-    if (lossesIn(own) < lossesIn(stable.findings)) // the sum of all requests includes those of another problem
+    if (lossesIn(own) < lossesIn(state.confirmedFindings())) // the sum of all requests includes those of another problem
         std::erase_if(own, [](const Finding &each) { return each.code == Code::ErrorsHigh; });
-    const ImpactJudge judge(stable, own, wording);
+    const ImpactJudge judge(state, own, wording);
     UserImpact impact = judge.judge();
     if (!impact.isFelt()) {
-        impact = ImpactJudge(stable, stable.findings, wording).judge();
+        impact = ImpactJudge(state, state.confirmedFindings(), wording).judge();
         if (impact.isFelt())
             impact = {ImpactLevel::Unknown,
                       {},
@@ -534,7 +533,7 @@ UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const
 
 bool isOnlyOwnWayBroken(const ClusterState &state)
 {
-    return state.activities && std::ranges::any_of(state.findings, [&state](const Finding &each) {
+    return state.activities && std::ranges::any_of(state.confirmedFindings(), [&state](const Finding &each) {
                if (!closesPublicAddress(state, each))
                    return false;
                const TargetFacts &proxy = state.target(each.targets.front()).facts;

@@ -74,6 +74,7 @@ private:
     const ClusterState &m_state;
     const Phrases &m_phrases;
     const WorkInProgress m_work;
+    const std::shared_ptr<const Confirmed> m_confirmed = confirmedOf(m_state);
     const DiagnosisPtr m_diagnosis = diagnosisOf(m_state);
     QStringList m_clauses;
     std::set<TargetId> m_named;
@@ -91,7 +92,7 @@ bool Verdict::areAllNodes(const std::vector<TargetId> &targets) const
 std::vector<FindingGroup> Verdict::groupsOf(Severity severity) const
 {
     std::vector<const Finding *> told;
-    for (const Finding &finding : m_state.findings) {
+    for (const Finding &finding : m_confirmed->findings) {
         if (severity == Severity::Info && finding.severity == severity)
             told.push_back(&finding);
     }
@@ -105,7 +106,7 @@ std::vector<FindingGroup> Verdict::groupsOf(Severity severity) const
         // An effect has a clause if users feel it, or if a critical node would otherwise go unmentioned.
         std::set<TargetId> covered(problem.affected().begin(), problem.affected().end());
         const auto isLeftOut = [&](TargetId id) {
-            return m_state.file->isNode(id) && m_state.target(id).state == State::Critical && !covered.contains(id);
+            return m_state.file->isNode(id) && m_state.confirmedState(id) == State::Critical && !covered.contains(id);
         };
         for (const Finding &effect : problem.effects) {
             if (effect.severity < Severity::Critical && effect.code != Code::ErrorsHigh)
@@ -127,7 +128,7 @@ void Verdict::sayEffects(const Finding &version)
     constexpr int Most = 2;
     int said = 0;
     for (const Code code : {Code::ErrorsAbovePeers, Code::GoroutinesAbovePeers}) {
-        for (const Finding &finding : m_state.findings) {
+        for (const Finding &finding : m_confirmed->findings) {
             const bool isOfOddOne = finding.code == code && finding.severity != Severity::Info &&
                                     std::find(version.targets.begin(), version.targets.end(),
                                               finding.targets.front()) != version.targets.end();
@@ -194,7 +195,7 @@ void Verdict::sayFindings(Severity severity)
         std::size_t isNew = 0;
         for (const TargetId id : group.targets)
             isNew += m_named.contains(id) ? 0 : 1;
-        if (isNew == 0 && severity == Severity::Warning && m_state.state == State::Critical)
+        if (isNew == 0 && severity == Severity::Warning && m_confirmed->state == State::Critical)
             continue; // worse has been said of these targets
         if (isNew == 0 && said >= mostClauses) {
             ++skipped;
@@ -240,7 +241,7 @@ void Verdict::sayWork()
 {
     const WorkWords &words = wordsFor(m_state.plannedWork);
     const bool hasStalled =
-        std::ranges::any_of(m_state.findings, [](const Finding &finding) { return finding.evidence->work.isStalled; });
+        std::ranges::any_of(m_confirmed->findings, [](const Finding &finding) { return finding.evidence->work.isStalled; });
     if (hasStalled)
         m_clauses.append(m_phrases.text(words.stalled));
     const auto sayOf = [this](std::vector<TargetId> nodes, const Text &text) {
@@ -296,7 +297,7 @@ void Verdict::sayAnswering()
     std::vector<TargetId> answering;
     for (const TargetStatePtr &target : m_state.targets) {
         const auto &findings = target->findings;
-        if (target->facts.reachability.isLive() && target->state == State::Unknown &&
+        if (target->facts.reachability.isLive() && m_state.confirmedState(target->id) == State::Unknown &&
             std::any_of(findings.begin(), findings.end(), isOfSecrets) &&
             std::all_of(findings.begin(), findings.end(), [](const Finding &finding) {
                 return isOfSecrets(finding) || finding.severity == Severity::Info;
@@ -318,7 +319,7 @@ void Verdict::sayUnanswered()
     std::vector<TargetId> doubtful;
     std::vector<TargetId> unknown;
     for (const TargetStatePtr &target : m_state.targets) {
-        if (target->state != State::Unknown || m_named.contains(target->id))
+        if (m_state.confirmedState(target->id) != State::Unknown || m_named.contains(target->id))
             continue;
         if (target->facts.isUnfinished)
             unfinished.push_back(target->id);
@@ -349,7 +350,7 @@ std::optional<QString> Verdict::commonVersion(const std::vector<TargetId> &nodes
 {
     std::optional<QString> common;
     for (const TargetId id : nodes) {
-        const auto &version = m_state.target(id).version;
+        const auto &version = m_confirmed->targets[id.index()].version;
         if (!version || (common && *common != *version))
             return std::nullopt;
         common = version;
@@ -388,7 +389,7 @@ std::vector<TargetId> Verdict::rest() const
 {
     std::vector<TargetId> nodes;
     for (const TargetStatePtr &target : m_state.targets) {
-        if (target->settings.isNode() && target->state == State::Ok && !m_named.contains(target->id) &&
+        if (target->settings.isNode() && m_state.confirmedState(target->id) == State::Ok && !m_named.contains(target->id) &&
             !m_described.contains(target->id))
             nodes.push_back(target->id);
     }
@@ -406,10 +407,10 @@ void Verdict::sayRest()
     std::vector<TargetId> well;
     std::vector<TargetId> outdated;
     for (const TargetId id : rest())
-        (isOutdated(m_state, m_state.target(id)) ? outdated : well).push_back(id);
+        (m_confirmed->targets[id.index()].isOutdated ? outdated : well).push_back(id);
     const int all = static_cast<int>(m_state.file->nodes.size());
     const int n = static_cast<int>(well.size());
-    if (m_state.state == State::Ok && !m_work.stopped.empty())
+    if (m_confirmed->state == State::Ok && !m_work.stopped.empty())
         m_clauses.prepend(n == 0 ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "no node is known to be serving")})
                                  : m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{count} of {all} nodes is serving"),
                                                   "{count} of {all} nodes are serving"},
@@ -419,7 +420,7 @@ void Verdict::sayRest()
     if (!outdated.empty())
         m_clauses.append(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "nothing recent is known of {nodes}")},
                                        {{"nodes", m_phrases.names(outdated)}}));
-    if (m_state.state == State::Ok && n == all && n > 1)
+    if (m_confirmed->state == State::Ok && n == all && n > 1)
         sayWithoutToken();
 }
 
@@ -432,7 +433,7 @@ void Verdict::sayWithoutToken()
             continue;
         isTokenMissing =
             isTokenMissing || (profileOf(target->settings.product).hasMemberList && !target->settings.token);
-        areListsKnown = areListsKnown && target->held && target->held->isCurrent;
+        areListsKnown = areListsKnown && m_confirmed->targets[target->id.index()].hasGossipList;
     }
     if (isTokenMissing)
         m_clauses.append(m_phrases.text(
@@ -459,7 +460,7 @@ QString Verdict::text()
 {
     if (m_state.isOffline)
         return m_phrases.sentence({offline()});
-    switch (m_state.state) {
+    switch (m_confirmed->state) {
     case State::Ok:
         if (const QString doubt = doubtClause(m_state, m_phrases); !doubt.isEmpty())
             return m_phrases.sentence({doubt});
@@ -493,7 +494,7 @@ QString Verdict::text()
 QString verdictOf(const ClusterState &state, const Wording &wording)
 {
     const Phrases phrases(wording.language(), state.file.get());
-    return Verdict(stableOf(state), phrases).text();
+    return Verdict(state, phrases).text();
 }
 
 } // namespace rollcall

@@ -59,12 +59,32 @@ bool awaitsSlowHealth(const TargetSettings &settings, const TargetFacts &facts)
     return last == facts.outcomes.end() || !last->second.isContact();
 }
 
+Confirmed::Target asConfirmed(const ClusterState &state, const TargetState &target)
+{
+    return {target.state, target.version, isOutdated(state, target), target.held && target.held->isCurrent};
+}
+
+Confirmed::Target confirmedTarget(const ClusterState &state, TargetId id)
+{
+    return state.confirmed ? state.confirmed->targets[id.index()] : asConfirmed(state, state.target(id));
+}
+
+std::shared_ptr<const Confirmed> confirmedOf(const ClusterState &state)
+{
+    if (state.confirmed)
+        return state.confirmed;
+    Confirmed all{state.state, state.findings};
+    all.targets.reserve(state.targets.size());
+    for (const TargetStatePtr &target : state.targets)
+        all.targets.push_back(asConfirmed(state, *target));
+    return std::make_shared<const Confirmed>(std::move(all));
+}
+
 bool isAllHealthy(const ClusterState &state)
 {
-    const ClusterState &stable = stableOf(state);
-    return stable.state == State::Ok && !stable.isPaused && WorkInProgress::of(stable).isEmpty() &&
-           std::ranges::none_of(stable.findings, isWaived) &&
-           std::ranges::none_of(stable.targets, [&stable](const auto &target) { return isOutdated(stable, *target); });
+    return state.confirmedState() == State::Ok && !state.isPaused && WorkInProgress::of(state).isEmpty() &&
+           std::ranges::none_of(state.confirmedFindings(), isWaived) &&
+           std::ranges::none_of(confirmedOf(state)->targets, &Confirmed::Target::isOutdated);
 }
 
 } // namespace rollcall

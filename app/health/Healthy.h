@@ -18,7 +18,13 @@ bool isOutdated(const ClusterState &state, const TargetState &target);
 /// Whether only a slow health check can tell that the node works, and has not answered.
 bool awaitsSlowHealth(const TargetSettings &settings, const TargetFacts &facts);
 
-/// Whether every node may be called healthy, going by the stable state.
+/// What the sentence would say of the target if all that is known of it counted.
+Confirmed::Target asConfirmed(const ClusterState &state, const TargetState &target);
+Confirmed::Target confirmedTarget(const ClusterState &state, TargetId id);
+/// Never null.
+std::shared_ptr<const Confirmed> confirmedOf(const ClusterState &state);
+
+/// Whether every node may be called healthy, going by what is confirmed.
 bool isAllHealthy(const ClusterState &state);
 
 } // namespace rollcall

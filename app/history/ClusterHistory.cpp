@@ -328,7 +328,7 @@ void ClusterHistory::adopt(IncidentStore::Content content, bool wasFollowing)
         m_book->align(content.open, content.nextId);
         for (const Incident &own : m_book->open()) {
             if (std::ranges::count(before, own.id, &Incident::id) == 0)
-                changes.push_back({IncidentChange::Kind::Changed, own, !own.obstacle.isEmpty()});
+                changes.push_back({IncidentChange::Kind::Changed, own});
         }
     }
     keepOwnEdits(content, wasFollowing);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/StateChange.h"
+#include "health/Healthy.h"
 
 #include "base/Spreadsheet.h"
 #include "diagnosis/KnownServers.h"
@@ -54,9 +55,9 @@ QJsonValue withoutSecrets(const QJsonValue &value, const Redaction &redaction)
 }
 
 /// The parts of a target that a sentence about the cluster needs.
-QJsonObject targetOutline(const TargetState &target)
+QJsonObject targetOutline(const TargetState &target, const Confirmed::Target &confirmed)
 {
-    QJsonObject out{{u"name"_s, target.settings.name}, {u"state"_s, stateName(target.state)}};
+    QJsonObject out{{u"name"_s, target.settings.name}, {u"state"_s, stateName(confirmed.state)}};
     const auto mark = [&out](const QString &key, bool isSet) {
         if (isSet)
             out.insert(key, true);
@@ -68,10 +69,10 @@ QJsonObject targetOutline(const TargetState &target)
         out.insert(u"slot"_s, target.settings.slot);
     mark(u"token"_s, target.settings.token.has_value());
     mark(u"doubtful"_s, target.facts.reachability.kind == Reachability::Kind::Doubtful);
-    mark(u"held"_s, target.held && target.held->isCurrent);
+    mark(u"held"_s, confirmed.hasGossipList);
     mark(u"listed"_s, target.listed && target.listed->isCurrent);
-    if (target.version)
-        out.insert(u"version"_s, *target.version);
+    if (confirmed.version)
+        out.insert(u"version"_s, *confirmed.version);
     out.insert(u"product"_s, target.settings.product);
     return out;
 }
@@ -156,7 +157,7 @@ int StateChange::nodesIn(State of) const
 QByteArray outlineToBytes(const ClusterState &state, const Redaction &redaction)
 {
     QJsonArray findings;
-    for (const Finding &finding : state.findings) {
+    for (const Finding &finding : state.confirmedFindings()) {
         QJsonObject json = toJson(*state.file, finding);
         if (std::ranges::any_of(finding.targets, [&state](TargetId id) { return state.file->isProxy(id); }))
             json.insert(u"proxy"_s, true);
@@ -164,7 +165,7 @@ QByteArray outlineToBytes(const ClusterState &state, const Redaction &redaction)
     }
     QJsonArray targets;
     for (const TargetStatePtr &target : state.targets)
-        targets.append(targetOutline(*target));
+        targets.append(targetOutline(*target, confirmedTarget(state, target->id)));
     QJsonObject json{{u"offline"_s, state.isOffline}, {u"targets"_s, targets}, {u"findings"_s, findings}};
     if (!state.plannedWork.isEmpty())
         json.insert(u"work"_s, toJson(state.plannedWork));

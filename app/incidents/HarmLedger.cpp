@@ -77,7 +77,7 @@ void HarmLedger::take(const ClusterState &state)
     m_now = state.utc.toMSecsSinceEpoch();
     m_interval = state.file->interval.count();
     m_product = state.file->product;
-    const bool isOwnWay = isOnlyOwnWayBroken(stableOf(state));
+    const bool isOwnWay = isOnlyOwnWayBroken(state);
     if (isOwnWay)
         m_runs.retract(UserOutcome::Service);
     for (const UserOutcome &outcome : m_witnesses.take(state)) {

@@ -145,13 +145,12 @@ struct ClusterState;
 /// Those that were open at this snapshot of a running watch.
 const std::vector<Incident> &incidentsOf(const ClusterState &state);
 
-/// A change to an incident, for notifications, the incidents page and the store.
+/// A change to an incident, for the incidents page and the store.
 struct IncidentChange
 {
     enum class Kind { Opened, Worsened, Changed, Folded, FlappingBegan, FlappingEnded, Acknowledged, Closed };
     Kind kind = Kind::Opened;
-    Incident incident;         ///< after the change
-    bool isUnverified = false; ///< it can no longer be checked
+    Incident incident; ///< after the change
 };
 
 } // namespace rollcall

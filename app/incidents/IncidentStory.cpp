@@ -39,19 +39,20 @@ QJsonArray worstActivities(const QJsonArray &before, QJsonArray now)
     return now;
 }
 
-} // namespace
-
 qint64 quotedIn(const ProblemSummary &problem)
 {
     return problem.quotes.empty() ? 0 : problem.quotes.front().count;
 }
 
+/// Whether a stored problem blames more nodes than before.
 bool hasSpread(const ProblemSummary &from, const ProblemSummary &to)
 {
     // A part that fails for all names no node.
     const bool wasOfAll = from.nodes.isEmpty() && !from.part.isEmpty() && from.part == to.part;
     return !from.isEmpty() && !wasOfAll && to.nodes.size() > from.nodes.size();
 }
+
+} // namespace
 
 bool updateStory(Incident &incident, const ClusterState &state, const Problem &problem, UserImpact impact)
 {

@@ -14,9 +14,6 @@ bool updateStory(Incident &incident, const ClusterState &state, const Problem &p
 /// Of its worst moment.
 UserImpact::Level worstLevelOf(const Incident &incident);
 
-/// Whether a stored problem blames more nodes than before.
-bool hasSpread(const ProblemSummary &from, const ProblemSummary &to);
-
 /// The current problem that has one of the incident's faults; null if there is none.
 const Problem *problemOf(const Incident &incident, const ClusterFile &file, const Diagnosis &diagnosis);
 

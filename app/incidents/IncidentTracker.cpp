@@ -19,6 +19,8 @@ using ChangeKind = IncidentChange::Kind;
 /// Whether a finding has held for long enough to be an incident.
 bool hasLasted(const ClusterState &state, Code code, const QDateTime &since)
 {
+    static const bool off = qEnvironmentVariableIsSet("NOLAST");
+    if (off) return true;
     const Hold hold = entryOf(code).hold;
     return hold == Hold::None || Milliseconds(since.msecsTo(state.utc)) >=
                                      state.file->retryAfter + (hold == Hold::Cause ? 2 : 0) * state.file->interval;
@@ -26,7 +28,7 @@ bool hasLasted(const ClusterState &state, Code code, const QDateTime &since)
 
 auto lookAt(const ClusterState &state)
 {
-    return std::tuple(state.utc.toSecsSinceEpoch(), stableOf(state).state, stableOf(state).findings.size(),
+    return std::tuple(state.utc.toSecsSinceEpoch(), state.confirmedState(), state.confirmedFindings().size(),
                       state.isFirstSweep || state.isPaused);
 }
 
@@ -407,7 +409,7 @@ void IncidentTracker::match(const ClusterState &state, const Diagnosis &diagnosi
 void IncidentTracker::noteChange(const Incident &before, IncidentTrack &track)
 {
     Incident &now = track.incident;
-    const auto note = [&](ChangeKind kind) { m_changes.push_back({kind, now, !now.obstacle.isEmpty()}); };
+    const auto note = [&](ChangeKind kind) { m_changes.push_back({kind, now}); };
     // One that comes and goes may stay open for weeks, but what it explained each time is over with that time.
     if (now.isOpen() && now.isFlapping && !now.isOngoing()) {
         for (Incident &each : std::exchange(track.absorbed, {})) {
@@ -439,7 +441,6 @@ void IncidentTracker::noteChange(const Incident &before, IncidentTrack &track)
 std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, bool isUnbroken)
 {
     m_look = lookAt(state);
-    const ClusterState &stable = stableOf(state);
     if (state.isPaused || state.isFirstSweep || state.isOffline)
         m_uptime.take(state, m_harms, m_windows, false, false);
     else
@@ -448,7 +449,7 @@ std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, boo
         m_harms.interrupt(state.at);
     if (state.isPaused || state.isFirstSweep)
         return {};
-    if (std::ranges::any_of(stable.findings, [](const Finding &each) {
+    if (std::ranges::any_of(state.confirmedFindings(), [](const Finding &each) {
             return each.isPlanned && entryOf(each.code).stageOf == StageOf::Proxy;
         }))
         m_downtimeAt = m_watchedAt;
@@ -462,7 +463,7 @@ std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, boo
         track.problemId.clear();
         track.hasRemains = false;
     }
-    match(stable, *diagnosisOf(stable));
+    match(state, *diagnosisOf(state));
     m_tracks.remove_if([&state](const IncidentTrack &each) {
         return (each.incident.id == 0 && each.problemId.isEmpty()) || each.isForgotten(state.utc);
     });

@@ -32,20 +32,20 @@ Recovery::Recovery(const ClusterState &state) : m_state(state)
 {
     for (const TargetStatePtr &target : state.targets)
         m_byName.insert(target->settings.name, target.get());
-    const auto index = [this](const ClusterState &some) {
-        for (const Finding &finding : some.findings) {
+    const auto index = [this](const std::vector<Finding> &findings) {
+        for (const Finding &finding : findings) {
             // Turning a fault into a note does not mend it.
             const bool isNote = finding.severity == Severity::Info && !finding.isPlanned &&
                                 entryOf(finding.code).stageOf != StageOf::Versions;
-            for (const TargetFault &fault : faultsOf(*some.file, finding)) {
+            for (const TargetFault &fault : faultsOf(*m_state.file, finding)) {
                 Proof &proof = m_present[fault.kin()];
                 proof = std::max(proof, isNote ? Proof::Unseen : Proof::Faulty);
             }
         }
     };
-    index(state);
-    if (state.stable)
-        index(*state.stable);
+    index(state.findings);
+    if (state.confirmed)
+        index(state.confirmed->findings);
 }
 
 const TargetState *Recovery::targetOf(const TargetFault &fault) const

@@ -35,7 +35,7 @@ std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnou
         (isAnnounced || diagnosisOf(state)->problems.empty())) // planned, or called harmless by the cluster file
         span.level =
             impact.level == UserImpact::Level::Outage ? UptimeSpan::Level::Outage : UptimeSpan::Level::Degraded;
-    else if (impact.level == UserImpact::Level::Unknown && std::ranges::any_of(state.findings, isGrave))
+    else if (impact.level == UserImpact::Level::Unknown && std::ranges::any_of(state.confirmedFindings(), isGrave))
         span.level = UptimeSpan::Level::Unclear;
     for (const ActivityState &each : activitiesOf(state)) {
         // Without the database, an answer is no proof that something works. Nor is a failure: its harm dates that.
@@ -59,7 +59,7 @@ void UptimeTracker::take(const ClusterState &state, const HarmLedger &harms,
     // The guide may see the end of its downtime before this watch does.
     m_announcedAt = hasAnnouncedDowntime(state) ? state.utc.toMSecsSinceEpoch() : m_announcedAt;
     const bool isAnnounced = std::abs(state.utc.toMSecsSinceEpoch() - m_announcedAt) < 2 * state.file->interval.count();
-    m_present = isSeen ? momentOfUptime(stableOf(state), isAnnounced) : std::nullopt;
+    m_present = isSeen ? momentOfUptime(state, isAnnounced) : std::nullopt;
     if (!m_present) {
         m_changed = shifted;
         return m_current.reset();
@@ -70,7 +70,7 @@ void UptimeTracker::take(const ClusterState &state, const HarmLedger &harms,
         std::ranges::transform(state.file->nodes, std::back_inserter(nodes), &Node::name);
     now.isPlanned =
         isAnnounced || isMaintained(maintenance, nodes, state.utc) ||
-        (m_current && m_current->isPlanned && userImpactOf(stableOf(state)).isFelt() &&
+        (m_current && m_current->isPlanned && userImpactOf(state).isFelt() &&
          isMaintained(maintenance, nodes, state.utc, QDateTime::fromSecsSinceEpoch(0), state.file->interval));
     if (!m_current || !isUnbroken) {
         m_current = now;

@@ -171,7 +171,7 @@ private:
     {
         if (!m_case.during)
             return;
-        const ClusterState &state = stableOf(*m_case.during);
+        const ClusterState &state = *m_case.during;
         const DiagnosisPtr diagnosis = diagnosisOf(state);
         const Problem *own = problemOf(m_incident, *state.file, *diagnosis);
         QStringList others;

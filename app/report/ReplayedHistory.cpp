@@ -103,7 +103,7 @@ private:
         const qint64 slack = 5000 + (3 * state.file->interval + state.file->retryAfter).count();
         return next != m_changes.begin() && !state.isFirstSweep && next[-1].utc.msecsTo(state.utc) > slack &&
                (next == m_changes.end() || state.utc.msecsTo(next->utc) > slack) &&
-               next[-1].state != stableOf(state).state;
+               next[-1].state != state.confirmedState();
     }
 
     void observe(const Observation &observation, const QString &target, const QDateTime &utc)

@@ -320,7 +320,7 @@ void FollowUpProbes::askWhatChanged(const ClusterState &state)
         state.at < target.limitedUntil)
         return;
     TimePoint &askedAt = target.askedAt[std::size_t(spec - target.specs.begin())];
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
     if (std::ranges::any_of(diagnosis->problems, [&](const Problem &each) {
             return askedAt < state.at - Milliseconds(std::max<qint64>(0, each.cause().since.msecsTo(state.utc))) -
                                  state.file->interval;

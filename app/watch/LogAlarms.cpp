@@ -123,7 +123,7 @@ void LogExcuses::take(const ClusterState &state, const QStringList &grave)
 {
     constexpr qint64 Aftermath = 10'000;
     const qint64 until = state.utc.toMSecsSinceEpoch() + Aftermath;
-    for (const Finding &finding : stableOf(state).findings) {
+    for (const Finding &finding : state.confirmedFindings()) {
         for (const QString &topic : topicsAccountedForBy(finding)) {
             if (finding.severity != Severity::Warning || !grave.contains(topic))
                 topics[topic] = until;

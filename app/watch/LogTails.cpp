@@ -47,7 +47,7 @@ bool isConclusive(const LogFact &log)
 
 bool doRequestsFail(const ClusterState &state)
 {
-    return std::ranges::any_of(stableOf(state).findings, [](const Finding &each) {
+    return std::ranges::any_of(state.confirmedFindings(), [](const Finding &each) {
         return each.severity >= Severity::Warning && isOfFailedRequests(each.code);
     });
 }
@@ -215,7 +215,7 @@ void LogTails::follow()
             tell({});
     }
     // The proxy or the database shows the trouble, but only the nodes say what it does to users.
-    const bool isFelt = std::ranges::any_of(stableOf(*state).findings, [](const Finding &each) {
+    const bool isFelt = std::ranges::any_of(state->confirmedFindings(), [](const Finding &each) {
         return each.severity == Severity::Critical &&
                (each.code == Code::ProxyError || familyOf(each.code) == Family::Database);
     });

@@ -18,7 +18,7 @@ constexpr std::size_t FewTargets = 200;
 } // namespace
 
 SnapshotBuilder::SnapshotBuilder(std::shared_ptr<const ClusterFile> file, Evaluator::Options options)
-    : m_file(std::move(file)), m_evaluator(*m_file, options), m_isStabilized(options.attempts > 1)
+    : m_file(std::move(file)), m_evaluator(*m_file, options), m_waits(options.attempts > 1)
 {
     const auto count = static_cast<std::size_t>(m_file->targetCount());
     m_states.resize(count);
@@ -33,9 +33,11 @@ SnapshotBuilder::SnapshotBuilder(const SnapshotBuilder &other)
     : m_file(other.m_file),
       m_evaluator(other.m_evaluator),
       m_evaluation(other.m_evaluation),
-      m_stabilizer(other.m_stabilizer),
+      m_findings(other.m_findings),
+      m_settled(other.m_settled),
       m_problems(other.m_problems),
-      m_isStabilized(other.m_isStabilized),
+      m_verdictDate(other.m_verdictDate),
+      m_waits(other.m_waits),
       m_evaluatedIn(other.m_evaluatedIn),
       m_states(other.m_states),
       m_isChanged(other.m_isChanged),
@@ -76,10 +78,10 @@ bool SnapshotBuilder::hasOtherFindings(std::size_t target) const
            !std::ranges::equal(now, before, {}, finding);
 }
 
-void SnapshotBuilder::evaluate(TimePoint now, const QDateTime &utc, bool isSure)
+void SnapshotBuilder::evaluate(TimePoint now, const QDateTime &utc)
 {
-    if (runRules(now, utc, isSure))
-        conclude(isSure);
+    if (runRules(now, utc, false))
+        conclude(false);
 }
 
 bool SnapshotBuilder::runRules(TimePoint now, const QDateTime &utc, bool isSure)
@@ -108,7 +110,8 @@ void SnapshotBuilder::conclude(bool isSure)
     m_isOutdated = wasOutdated;
 }
 
-bool SnapshotBuilder::build(const std::function<bool()> &isEnough)
+/// Returns whether all are done.
+bool SnapshotBuilder::buildTargets(const std::function<bool()> &isEnough)
 {
     int built = 0;
     while (!m_changed.empty()) {
@@ -122,33 +125,37 @@ bool SnapshotBuilder::build(const std::function<bool()> &isEnough)
     return true;
 }
 
-ClusterStatePtr SnapshotBuilder::state(ClusterMoment moment, bool isSingle)
+SnapshotBuilder::Steps SnapshotBuilder::steps(Request request, std::function<bool()> isEnough)
 {
-    if (isSingle)
-        return buildClusterState(std::move(moment), m_evaluation, m_states);
-    const std::shared_ptr<ClusterState> state = beginState(std::move(moment));
-    stabilizeState(*state, [] { return false; });
-    return finishState(state);
+    if (runRules(request.moment.at, request.moment.utc, request.isSure)) {
+        co_yield nullptr;
+        conclude(request.isSure);
+    }
+    do
+        co_yield nullptr;
+    while (!buildTargets(isEnough));
+    co_yield nullptr;
+    const std::shared_ptr<ClusterState> state = buildClusterState(request.moment, m_evaluation, m_states);
+    const bool isTracked = m_waits && !request.isSingle && !state->isFirstSweep;
+    if (isTracked) {
+        std::vector<Finding> confirmed = m_findings.take(*state, m_evaluation.areListsOpen);
+        co_yield nullptr;
+        state->diagnosis = std::make_shared<const Diagnosis>(diagnose(*m_file, confirmed));
+        state->confirmed = m_settled.confirm(*state, std::move(confirmed), m_findings);
+        co_yield nullptr;
+    }
+    if (!request.isSingle)
+        m_problems.follow(*state);
+    if (isTracked)
+        state->changedAt = m_verdictDate.take(*state);
+    co_yield state;
 }
 
-std::shared_ptr<ClusterState> SnapshotBuilder::beginState(ClusterMoment moment)
+ClusterStatePtr SnapshotBuilder::snapshot(Request request)
 {
-    std::shared_ptr<ClusterState> state = buildClusterState(std::move(moment), m_evaluation, m_states);
-    if (m_isStabilized)
-        m_stabilizer.observe(*state, m_evaluation.areListsOpen);
-    return state;
-}
-
-bool SnapshotBuilder::stabilizeState(ClusterState &state, const std::function<bool()> &isEnough)
-{
-    return !m_isStabilized || m_stabilizer.apply(state, isEnough);
-}
-
-ClusterStatePtr SnapshotBuilder::finishState(const std::shared_ptr<ClusterState> &state)
-{
-    m_problems.follow(*state);
-    if (m_isStabilized)
-        m_stabilizer.date(*state);
+    ClusterStatePtr state;
+    for (std::shared_ptr<ClusterState> step : steps(std::move(request), [] { return false; }))
+        state = std::move(step);
     return state;
 }
 
@@ -157,7 +164,7 @@ void SnapshotBuilder::adopt(const SnapshotBuilder &old, const std::vector<Target
     m_evaluator.adopt(old.m_evaluator, origins);
     m_problems = old.m_problems;
     if (m_file->kubernetes && !old.m_file->nodes.empty()) // a new pod is no new beginning
-        m_stabilizer.adopt(old.m_stabilizer, origins);
+        m_findings.adopt(old.m_findings, origins);
 }
 
 } // namespace rollcall

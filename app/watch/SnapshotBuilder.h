@@ -2,13 +2,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "diagnosis/FindingTracker.h"
 #include "diagnosis/ProblemTracker.h"
-#include "diagnosis/Stabilizer.h"
+#include "diagnosis/SettledTargets.h"
+#include "diagnosis/VerdictDate.h"
 #include "health/Evaluator.h"
 #include "health/StateBuilder.h"
 #include "health/state/ClusterState.h"
 
 #include <functional>
+#include <generator>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -20,6 +23,15 @@ namespace rollcall {
 class SnapshotBuilder
 {
 public:
+    struct Request
+    {
+        ClusterMoment moment;
+        bool isSure = false;   ///< run the rules and build all targets, even if nothing has changed
+        bool isSingle = false; ///< of a single round, which reports everything at once
+    };
+    /// Null at each pause, and at last the state. Nothing may be observed in between.
+    using Steps = std::generator<std::shared_ptr<ClusterState>>;
+
     SnapshotBuilder(std::shared_ptr<const ClusterFile> file, Evaluator::Options options);
     /// Copies the other builder's state and continues from there; the target states built so far are shared.
     SnapshotBuilder(const SnapshotBuilder &other);
@@ -37,26 +49,17 @@ public:
     void invalidate() { m_isOutdated = true; }
     bool isOutdated() const { return m_isOutdated; }
 
-    /// Runs the rules if their input has changed, or if they have not run for a while (some findings depend on time
-    /// alone). `isSure`: run them in any case. Then call build() until it returns true.
-    void evaluate(TimePoint now, const QDateTime &utc, bool isSure);
-    /// evaluate() in two steps, for callers that must keep their events short. conclude() must follow if runRules()
-    /// returns true, with no observation in between.
-    bool runRules(TimePoint now, const QDateTime &utc, bool isSure);
-    void conclude(bool isSure);
-    /// Builds targets until all are done (returns true) or `isEnough` returns true (returns false).
-    bool build(const std::function<bool()> &isEnough);
-    const Evaluation &evaluation() const { return m_evaluation; }
-    const std::vector<TargetStatePtr> &states() const { return m_states; }
-    /// The state of the whole cluster, from the targets built so far. `isSingle`: of a single round, which reports
-    /// everything at once.
-    ClusterStatePtr state(ClusterMoment moment, bool isSingle = false);
-    /// state() in three steps. Like build(), the second is called until it returns true.
-    std::shared_ptr<ClusterState> beginState(ClusterMoment moment);
-    bool stabilizeState(ClusterState &state, const std::function<bool()> &isEnough);
-    ClusterStatePtr finishState(const std::shared_ptr<ClusterState> &state);
+    /// Runs the rules if their input has changed, or if they have not run for a while: some findings depend on time.
+    void evaluate(TimePoint now, const QDateTime &utc);
+    /// Makes a snapshot step by step, for callers that must keep their events short. `isEnough` asks for a pause.
+    Steps steps(Request request, std::function<bool()> isEnough);
+    /// The same at once.
+    ClusterStatePtr snapshot(Request request);
 
 private:
+    bool runRules(TimePoint now, const QDateTime &utc, bool isSure);
+    void conclude(bool isSure);
+    bool buildTargets(const std::function<bool()> &isEnough);
     void markChanged(std::size_t target);
     bool hasOtherFindings(std::size_t target) const;
 
@@ -65,9 +68,11 @@ private:
     std::shared_ptr<const ClusterFile> m_file;
     Evaluator m_evaluator;
     Evaluation m_evaluation;
-    Stabilizer m_stabilizer;
+    FindingTracker m_findings;
+    SettledTargets m_settled;
     ProblemTracker m_problems;
-    bool m_isStabilized;                 ///< false with `--no-retry`: one attempt suffices
+    VerdictDate m_verdictDate;
+    bool m_waits; ///< false with `--no-retry`: one attempt suffices
     std::optional<qint64> m_evaluatedIn; ///< the period of the last evaluation
     std::vector<const TargetFacts *> m_facts;
     std::vector<TargetStatePtr> m_states;

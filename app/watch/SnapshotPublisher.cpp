@@ -85,7 +85,7 @@ void SnapshotPublisher::requestSnapshot()
 void SnapshotPublisher::makeSnapshot()
 {
     do {
-        if (m_draft && m_draft->state)
+        if (m_draft && m_draft->isComplete)
             return endSnapshot();
         advanceSnapshot();
     } while (m_draft->cost < LongestSlice / 2);
@@ -97,44 +97,17 @@ void SnapshotPublisher::advanceSnapshot()
     const TimePoint begun = m_clock.now();
     if (!m_draft) {
         readOngoingWork();
-        m_draft = Draft{.moment = m_calls.moment()};
+        const auto isEnough = [this] { return m_clock.now() - m_draft->stepBegun >= LongestSlice; };
+        m_draft = Draft{m_snapshots->steps({m_calls.moment()}, isEnough)};
     }
-    const auto isEnough = [&] { return m_clock.now() - begun >= LongestSlice; };
-    using Step = Draft::Step;
-    switch (m_draft->next) {
-    case Step::Rules:
-        if (m_snapshots->runRules(m_draft->moment.at, m_draft->moment.utc, false)) {
-            m_draft->next = Step::Findings;
-            break;
-        }
-        m_calls.rulesRan();
-        m_draft->next = Step::Targets;
-        break;
-    case Step::Findings:
-        m_snapshots->conclude(false);
-        m_calls.rulesRan();
-        m_draft->next = Step::Targets;
-        break;
-    case Step::Targets:
-        if (m_snapshots->build(isEnough))
-            m_draft->next = Step::Begin;
-        break;
-    case Step::Begin:
-        m_draft->unfinished = m_snapshots->beginState(m_draft->moment);
-        m_draft->next = Step::Stabilize;
-        break;
-    case Step::Stabilize:
-        if (m_snapshots->stabilizeState(*m_draft->unfinished, isEnough))
-            m_draft->next = Step::Finish;
-        break;
-    case Step::Finish:
-        m_snapshots->finishState(m_draft->unfinished);
-        m_draft->next = Step::Judge;
-        break;
-    case Step::Judge:
-        if (!m_options.judgesAhead || !judgeNext(*m_draft->unfinished))
-            m_draft->state = m_draft->unfinished;
-        break;
+    m_draft->stepBegun = begun;
+    if (!m_draft->state) {
+        auto &step = m_draft->step;
+        m_draft->state = step ? *++*step : *step.emplace(m_draft->steps.begin());
+        if (m_draft->state)
+            m_calls.rulesRan();
+    } else {
+        m_draft->isComplete = !m_options.judgesAhead || !judgeNext(*m_draft->state);
     }
     m_draft->cost += m_clock.now() - begun;
 }
@@ -142,7 +115,7 @@ void SnapshotPublisher::advanceSnapshot()
 /// For rare changes of the facts that cannot wait.
 void SnapshotPublisher::completeDraft()
 {
-    while (m_draft && !m_draft->state)
+    while (m_draft && !m_draft->isComplete)
         advanceSnapshot();
 }
 
@@ -207,12 +180,9 @@ void SnapshotPublisher::readOngoingWork()
     applyWork();
 }
 
-ClusterStatePtr SnapshotPublisher::stateAtOnce()
+ClusterStatePtr SnapshotPublisher::stateAtOnce(bool isSure)
 {
-    const ClusterMoment now = m_calls.moment();
-    m_snapshots->evaluate(now.at, now.utc, true);
-    m_snapshots->build([] { return false; });
-    return m_snapshots->state(now, m_options.isOneRound);
+    return m_snapshots->snapshot({m_calls.moment(), isSure, m_options.isOneRound});
 }
 
 void SnapshotPublisher::publish(ClusterStatePtr state)

@@ -41,7 +41,8 @@ public:
     void requestSnapshot();
     void completeDraft();
     void betweenSnapshots(std::function<void()> change);
-    ClusterStatePtr stateAtOnce();
+    /// `isSure`: see SnapshotBuilder::Request.
+    ClusterStatePtr stateAtOnce(bool isSure = true);
     void publish(ClusterStatePtr state);
     /// Applies what another process on this machine says it is doing to the cluster.
     void readOngoingWork();
@@ -61,12 +62,12 @@ private:
     /// A snapshot that is being made, which may take several events.
     struct Draft
     {
-        enum class Step { Rules, Findings, Targets, Begin, Stabilize, Finish, Judge };
-        ClusterMoment moment;
+        SnapshotBuilder::Steps steps;
+        std::optional<std::ranges::iterator_t<SnapshotBuilder::Steps>> step = {};
+        TimePoint stepBegun = {};
         TimePoint::duration cost{0};
-        Step next = Step::Rules;
-        std::shared_ptr<ClusterState> unfinished = {};
         ClusterStatePtr state = {};
+        bool isComplete = false;
         std::vector<std::function<void()>> postponed = {};
     };
 

@@ -103,14 +103,14 @@ void addNewPatterns(const LogIndex &index, const LogJudgement &judgement, const 
 LogFocus logFocusOf(const ClusterState &state)
 {
     LogFocus focus;
-    const Causes causes(*state.file, stableOf(state).findings);
+    const Causes causes(*state.file, state.confirmedFindings());
     // Two findings that explain each other still need a cause.
     const auto isCovered = [&causes](const Finding &finding) {
         const Finding *cause = causes.cover(finding) ? causes.causeOf(finding) : nullptr;
         return cause && causes.causeOf(*cause) != &finding;
     };
     std::set<TargetId> sick;
-    for (const Finding &finding : stableOf(state).findings) {
+    for (const Finding &finding : state.confirmedFindings()) {
         if (finding.severity < Severity::Warning || !isExplainedByLogs(finding.code) || isCovered(finding))
             continue;
         focus.since = std::max(focus.since, finding.since.toMSecsSinceEpoch());

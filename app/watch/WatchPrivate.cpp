@@ -62,7 +62,7 @@ void Watch::Private::start()
         return;
     m_startedAt = m_clock.utc();
     m_snapshots.readOngoingWork();
-    m_snapshots.publish(m_snapshots.builder().state(moment(), m_options.isOneRound));
+    m_snapshots.publish(m_snapshots.stateAtOnce(false));
     readSecrets();
 }
 
@@ -387,7 +387,7 @@ void Watch::Private::maybeFinish()
     if (!isQuiet())
         return;
     // Only now: before every target has answered, member lists may seem to differ.
-    m_snapshots.builder().evaluate(m_clock.now(), m_clock.utc(), false);
+    m_snapshots.builder().evaluate(m_clock.now(), m_clock.utc());
     takeRechecks();
     askWanted(true); // the rules may have found something to ask for
     if (m_scheduler->isIdle() && !m_owner.awaitsSettings())

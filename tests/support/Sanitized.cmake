@@ -14,7 +14,7 @@ set(ROLLCALL_SANITIZED
     # The rules: one by one, and in a faulty watch of each product.
     unit/health/Answers unit/health/Climb unit/health/Consistency unit/health/Delivery unit/health/Gossip
     unit/health/HealthRules unit/health/Identity unit/health/IdleNode unit/health/Membership unit/health/Peers
-    unit/health/Proxy unit/health/Reachability unit/health/Restart unit/health/Stabilizer unit/health/Tls
+    unit/health/Proxy unit/health/Reachability unit/health/Restart unit/health/FindingTracker unit/health/Tls
     unit/watch/EveryProduct)
 
 foreach(entry IN LISTS ROLLCALL_SANITIZED)

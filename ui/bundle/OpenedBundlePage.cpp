@@ -24,7 +24,7 @@ namespace {
 /// One that leads to a line of a log has more to give than the board.
 bool isOnBoard(const FileFinding &finding, const ClusterState &board)
 {
-    return finding.row < 0 && std::ranges::any_of(board.findings, [&](const Finding &shown) {
+    return finding.row < 0 && std::ranges::any_of(board.confirmedFindings(), [&](const Finding &shown) {
                QStringList others = finding.nodes;
                for (const TargetId target : shown.targets)
                    others.removeAll(board.file->targetName(target));
@@ -67,7 +67,7 @@ OpenedBundlePage::OpenedBundlePage(const PageContext &context, const Timeline &t
     const auto takeBoard = [this, &timeline](ClusterKey key) {
         if (timeline.shownMoment() != timeline.end())
             return;
-        m_board = stableOf(timeline.state(key));
+        m_board = timeline.state(key);
         refresh();
     };
     connect(&timeline, &OpenClusters::opened, this, takeBoard);

@@ -27,7 +27,7 @@ int problemInLists(const ClusterState &state, const BeliefBlock &block)
                 each.code == Code::NodeUnreachable) &&
                (each.targets.empty() || std::ranges::count(block.nodes, each.targets.front()) > 0);
     };
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
     const auto found = std::ranges::find_if(diagnosis->problems, [&isOfLists](const Problem &problem) {
         return std::ranges::any_of(problem.roots, isOfLists) || std::ranges::any_of(problem.effects, isOfLists);
     });

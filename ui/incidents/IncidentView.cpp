@@ -132,7 +132,7 @@ void IncidentView::showIncident(ClusterKey cluster, IncidentCase incident)
                 Q_EMIT eventsRead();
         });
     incident.series.events = m_events;
-    const ClusterStatePtr present = incident.isReplayed ? nullptr : stableOf(m_clusters.state(cluster));
+    const ClusterStatePtr present = incident.isReplayed ? nullptr : m_clusters.state(cluster);
     m_chart->showIncident(cluster, incident);
     m_course->setCourse(IncidentTimeline::make(incident.incident, incident.knownUntil));
     m_course->setVisible(incident.incident.times > 1 && incident.unwatched.empty() &&

@@ -140,7 +140,7 @@ SectionContent BoardModel::section(int index) const
     if (!cluster.verdict)
         cluster.verdict = verdictOf(*cluster.state, words::wording());
     content.verdict = *cluster.verdict;
-    content.state = stableOf(*cluster.state).state;
+    content.state = cluster.state->confirmedState();
     content.silences = cluster.silence.phrases;
     content.counts = cluster.counts;
     content.isOffline = cluster.state->isOffline;
@@ -261,7 +261,7 @@ void BoardModel::add(ClusterKey key)
 void BoardModel::sortClusters()
 {
     const auto rank = [](const Cluster &cluster) {
-        return std::tuple(-static_cast<int>(stableOf(*cluster.state).state), cluster.state->file->group,
+        return std::tuple(-static_cast<int>(cluster.state->confirmedState()), cluster.state->file->group,
                           cluster.key.value);
     };
     if (m_isHeld || std::ranges::is_sorted(m_clusters, {}, rank))

@@ -100,7 +100,7 @@ BoardShape BoardShape::of(const BoardModel &model)
     if (model.isFiltered() || model.rowCount() != model.tileCount() + 1)
         return {};
     const ClusterState &state = model.state(0);
-    const bool isSplit = std::ranges::contains(stableOf(state).findings, Code::ClusterSplit, &Finding::code);
+    const bool isSplit = std::ranges::contains(state.confirmedFindings(), Code::ClusterSplit, &Finding::code);
     if (state.file->nodes.empty() || state.file->nodes.size() > (isSplit ? MostNodesOfSplit : MostNodes))
         return {};
     const auto proxy =

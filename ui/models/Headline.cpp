@@ -85,8 +85,8 @@ void tellForecast(Headline &line, const ClusterState &state, const Problem &prob
 /// Leads with the worst problem, if there is one.
 void tellProblem(Headline &line, const ClusterState &state)
 {
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
-    if (diagnosis->problems.empty() || stableOf(state).isOffline)
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
+    if (diagnosis->problems.empty() || state.isOffline)
         return;
     const Problem &worst = diagnosis->problems.front();
     line.title = headlineOf(*state.file, worst, words::wording());
@@ -127,8 +127,8 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster, const QStrin
     }
     const ClusterStatePtr worst = clusters.state(keys.front());
     const QString name = Wording::plain(worst->file->name, 60);
-    line.state = stableOf(worst)->isOffline ? State::Unknown : stableOf(worst)->state;
-    line.isGrey = stableOf(worst)->isOffline || worst->isPaused;
+    line.state = worst->isOffline ? State::Unknown : worst->confirmedState();
+    line.isGrey = worst->isOffline || worst->isPaused;
     line.verdict = verdictOf(*worst, words::wording());
     tellProblem(line, *worst);
     if (line.state == State::Ok && isInDoubt(*worst))
@@ -144,9 +144,9 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster, const QStrin
         nodes += static_cast<int>(state->file->nodes.size());
         // Tiles show every finding at once, the verdict only what is certain.
         for (const TargetStatePtr &target : state->targets)
-            unconfirmed += target->state >= State::Warning && target->state > stableOf(*state).state ? 1 : 0;
+            unconfirmed += target->state >= State::Warning && target->state > state->confirmedState() ? 1 : 0;
         areAllWell = areAllWell && isAllHealthy(*state);
-        line.isPlanned = line.isPlanned || (line.state == State::Ok && isOnlyPlanned(stableOf(*state)));
+        line.isPlanned = line.isPlanned || (line.state == State::Ok && isOnlyPlanned(*state));
         if (const auto last = lastAsked(*state); last && (!asked || *last < *asked))
             asked = last;
         for (const QString &phrase : Silence::of(clusters, key).phrases)

@@ -40,7 +40,7 @@ std::vector<ClusterKey> OpenClusters::worstFirst() const
 {
     std::vector<ClusterKey> all = keys();
     std::stable_sort(all.begin(), all.end(), [this](ClusterKey a, ClusterKey b) {
-        return stableOf(state(a))->state > stableOf(state(b))->state;
+        return state(a)->confirmedState() > state(b)->confirmedState();
     });
     return all;
 }

@@ -74,7 +74,7 @@ Silence Silence::of(const OpenClusters &clusters, ClusterKey key)
         if (!incident.isAcknowledged(now))
             continue;
         if (incident.isRoot())
-            silence.phrases << acknowledgementText(incident, stableOf(*state), now);
+            silence.phrases << acknowledgementText(incident, *state, now);
         if (!incident.course.empty() && !incident.course.back().severity)
             continue; // mended: what its tiles show now is another problem
         const QString brief = tr("acknowledged by %1").arg(Wording::plain(incident.acknowledgement->by, 40));

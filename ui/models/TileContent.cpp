@@ -97,19 +97,18 @@ QString causeOf(const ClusterState &cluster, const TargetState &target, const Fi
         return effect.code == finding.code && effect.evidence->subject == finding.evidence->subject &&
                std::ranges::count(effect.targets, target.id) > 0;
     };
-    const ClusterState &stable = stableOf(cluster);
-    if (stable.diagnosis && target.settings.isNode()) {
-        for (const Problem &problem : stable.diagnosis->problems) {
+    if (cluster.diagnosis && target.settings.isNode()) {
+        for (const Problem &problem : cluster.diagnosis->problems) {
             if (const QString part = PartGroup::blamedFor(problem);
                 !part.isEmpty() &&
                 (std::ranges::any_of(problem.roots, isThis) || std::ranges::any_of(problem.effects, isThis)))
                 return Tile::tr("Affected by %1").arg(part);
-            if (problem.blamed.size() != 1 || !stable.file->isDatabase(problem.blamed.front()) ||
+            if (problem.blamed.size() != 1 || !cluster.file->isDatabase(problem.blamed.front()) ||
                 std::ranges::none_of(problem.effects, isThis))
                 continue;
             return (problem.cause().code == Code::DatabaseBlocked ? Tile::tr("Waiting for %1")
                                                                   : Tile::tr("Affected by %1"))
-                .arg(Wording::plain(stable.file->targetName(problem.blamed.front()), 64));
+                .arg(Wording::plain(cluster.file->targetName(problem.blamed.front()), 64));
         }
     }
     const std::optional<Finding> logged = loggedCause(*cluster.file, *finding.evidence);

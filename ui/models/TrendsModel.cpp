@@ -171,9 +171,9 @@ QStringList TrendsModel::sickTargets() const
     QStringList sick;
     if (!m_follows || !m_cluster.isOpen())
         return sick;
-    const ClusterStatePtr state = stableOf(m_clusters.state(m_cluster));
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
     for (const TargetStatePtr &target : state->targets) {
-        if (target->state == State::Warning || target->state == State::Critical)
+        if (state->confirmedState(target->id) >= State::Warning)
             sick << target->settings.seriesName();
     }
     return sick;

@@ -113,11 +113,7 @@ void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
     }
     const bool isNew = std::exchange(m_shown, state).lock() != state;
     if (isNew) {
-        // The stable state of a past moment may be a stored one, which has findings but no facts.
-        ClusterState seen = *state;
-        seen.findings = stableOf(*state).findings;
-        seen.stable.reset();
-        m_activities = feltActivitiesOf(clusters.isRecorded() ? seen : *state);
+        m_activities = feltActivitiesOf(*state);
         m_lacksLogs = !clusters.isRecorded() && std::ranges::any_of(state->targets, [](const TargetStatePtr &each) {
             return each->settings.isNode() && each->facts.reachability.isLive() &&
                    (each->facts.log.status == LogFact::Status::NoAccess ||

@@ -82,7 +82,7 @@ void NodeProblemsCard::setTarget(ClusterKey cluster, const ClusterStatePtr &stat
     m_target = *std::ranges::find(state->targets, target, &TargetState::id);
     m_today = state->utc.toLocalTime().date();
     m_rows.clear();
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*state));
+    const DiagnosisPtr diagnosis = diagnosisOf(*state);
     std::vector<const Problem *> problems; // by row; null for a note
     TextGrid grid{{TextGrid::Column{m_list->accessibleName()}}, {}};
     for (const Finding *finding : findingsOf(*state, *m_target)) {
@@ -106,7 +106,7 @@ void NodeProblemsCard::setTarget(ClusterKey cluster, const ClusterStatePtr &stat
         ProblemSheet &sheet = m_rows[i].sheet;
         const QString shown = isListed ? grid.rows[i].cells.front().text : QString();
         if (problems[i])
-            sheet = ProblemSheet::of(stableOf(*state), *problems[i],
+            sheet = ProblemSheet::of(*state, *problems[i],
                                      {.isLive = !m_clusters.isRecorded(), .shown = {shown}});
         else
             sheet.steps = words::wording().advice(*state->file, *m_rows[i].findings.front());

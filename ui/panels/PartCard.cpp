@@ -26,9 +26,9 @@ void addPartFindings(CardLines &lines, const ClusterState &state, const PartStat
                          .tone = toneOf(part.findings[i].severity)});
     if (part.findings.size() > Most)
         lines.push_back({CardLine::Kind::Note, PartGroup::tr("%n more", nullptr, int(part.findings.size() - Most))});
-    const auto first = std::ranges::find_first_of(state.findings, part.findings);
-    const int problem =
-        first == state.findings.end() ? -1 : diagnosisOf(state)->problemOf[std::size_t(first - state.findings.begin())];
+    const std::vector<Finding> &all = state.confirmedFindings();
+    const auto first = std::ranges::find_first_of(all, part.findings);
+    const int problem = first == all.end() ? -1 : diagnosisOf(state)->problemOf[std::size_t(first - all.begin())];
     if (problem >= 0)
         lines.push_back({.kind = CardLine::Kind::Link,
                          .text = PartCard::tr("Show the problem"),
@@ -56,7 +56,7 @@ void PartCard::refresh(ClusterKey cluster)
     const PartGroup *group = m_strip.selected();
     if (!group)
         return;
-    const ClusterStatePtr state = stableOf(m_clusters.state(cluster));
+    const ClusterStatePtr state = m_clusters.state(cluster);
     setTitle(group->label);
     CardLines lines;
     if (!group->suspicion.isEmpty())

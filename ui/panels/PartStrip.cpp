@@ -76,7 +76,7 @@ PartsSize PartStrip::setCluster(const ClusterStatePtr &state, int width, bool is
     m_shown = state;
     m_width = width;
     m_isWall = isWall;
-    std::vector<PartGroup> all = state ? PartGroup::of(stableOf(*state)) : std::vector<PartGroup>();
+    std::vector<PartGroup> all = state ? PartGroup::of(*state) : std::vector<PartGroup>();
     // On the wall, the worst is the largest.
     const State worst = all.empty() ? State::Ok : std::ranges::max_element(all, {}, &PartGroup::state)->state;
     std::erase_if(all, [&](const PartGroup &each) { return isWall && each.state < std::max(worst, State::Warning); });

@@ -80,7 +80,7 @@ std::optional<Incident> ProblemCard::incident() const
     const ClusterHistory *history = m_cluster.history();
     if (!history || !m_problem || m_clusters.isRecorded())
         return std::nullopt;
-    const ClusterStatePtr state = stableOf(m_clusters.state(m_cluster));
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
     for (const Incident &open : history->openIncidents()) {
         if (open.isRoot() && problemOf(open, *state->file, *m_diagnosis) == m_problem &&
             !open.isAcknowledged(history->utc()))
@@ -97,7 +97,7 @@ int ProblemCard::innerWidth() const
 
 void ProblemCard::refresh(ClusterKey cluster)
 {
-    const ClusterStatePtr state = stableOf(m_clusters.state(cluster));
+    const ClusterStatePtr state = m_clusters.state(cluster);
     if (state != m_shown.lock() || size() != m_shownSize || cluster != m_cluster) {
         const QString before = m_problem ? m_problem->id : QString();
         m_cluster.set(cluster);

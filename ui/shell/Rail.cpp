@@ -147,8 +147,8 @@ void Rail::showChooser()
     const Colours &colours = m_theme.colours();
     std::map<QString, QMenu *> menus{{QString(), m_menu}};
     for (const ClusterKey key : keys) {
-        const ClusterStatePtr state = stableOf(m_clusters.state(key));
-        const QIcon icon = markPixmap(toneOf(state->state), colours, m_theme.unit(2), devicePixelRatioF());
+        const ClusterStatePtr state = m_clusters.state(key);
+        const QIcon icon = markPixmap(toneOf(state->confirmedState()), colours, m_theme.unit(2), devicePixelRatioF());
         const QString &group = state->file->group;
         QMenu *&menu = menus[group.toCaseFolded()];
         if (!menu) { // its first cluster is its worst

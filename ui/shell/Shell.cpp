@@ -35,7 +35,7 @@ namespace {
 
 bool isAmong(const Finding &finding, const ClusterStatePtr &state)
 {
-    return state && std::ranges::any_of(state->findings, [&finding](const Finding &known) {
+    return state && std::ranges::any_of(state->confirmedFindings(), [&finding](const Finding &known) {
                return known.code == finding.code && known.severity == finding.severity &&
                       known.targets == finding.targets && known.since == finding.since;
            });
@@ -367,7 +367,7 @@ void Shell::showAlerts()
                  : tr("The verdict is from the past (%1). The page below it shows the present.").arg(moment)});
         if (const auto *live = qobject_cast<const LiveTimeline *>(&m_timeline); live && !live->fetchNote().isEmpty())
             past.back().text += u'\n' + live->fetchNote();
-        const ClusterStatePtr now = stableOf(m_live.state(m_cluster));
+        const ClusterStatePtr now = m_live.state(m_cluster);
         const DiagnosisPtr diagnosis = diagnosisOf(*now);
         const auto isNew = [this](const Finding &each) {
             return each.severity == Severity::Critical && !isAmong(each, m_lastLive);
@@ -382,11 +382,11 @@ void Shell::showAlerts()
             }
         }
     } else if (const ClusterKey current = currentCluster(); current.isValid()) {
-        m_lastLive = stableOf(m_live.state(current));
+        m_lastLive = m_live.state(current);
     }
     for (const ClusterKey key : m_cluster.isValid() ? m_live.keys() : std::vector<ClusterKey>()) {
-        const ClusterStatePtr state = stableOf(m_live.state(key));
-        if (key != m_cluster && state->state == State::Critical && alerts.empty()) {
+        const ClusterStatePtr state = m_live.state(key);
+        if (key != m_cluster && state->confirmedState() == State::Critical && alerts.empty()) {
             alerts.push_back(
                 {tr("Another cluster is critical: %1").arg(Wording::plain(state->file->name, 60)), tr("Show")});
             m_alerted = key;

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "notify/DesktopNotices.h"
-#include "notify/NotifySettings.h"
+#include "alerts/desktop/DesktopNotices.h"
+#include "alerts/desktop/NotifySettings.h"
 #include "ui/widgets/SettingRows.h"
 #include <QWidget>
 

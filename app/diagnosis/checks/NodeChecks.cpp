@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/DifferentSettings.h"
 #include "diagnosis/checks/Examination.h"
+#include "health/parts/PartSubject.h"
 #include "health/rules/Rules.h"
 #include "health/state/Databases.h"
 #include "health/tracking/UserTraffic.h"
@@ -19,7 +20,11 @@ std::optional<Finding> firstLoggedCause(const Examination &exam)
 {
     for (const auto *findings : {&exam.problem.roots, &exam.problem.effects}) {
         for (const Finding &finding : *findings) {
-            if (std::optional<Finding> logged = loggedCause(*exam.state.file, *finding.evidence))
+            std::optional<Finding> logged = loggedCause(*exam.state.file, *finding.evidence);
+            // Failed requests may have a second cause in another part, whose lines say nothing of this one.
+            const PartKind *part = logged && findings == &exam.problem.effects ? PartSubject::of(*logged).type : nullptr;
+            const bool isOfOtherPart = part && exam.problem.part && part->kind != exam.problem.part->kind;
+            if (logged && !isOfOtherPart)
                 return logged;
         }
     }

@@ -222,7 +222,7 @@ Result<void> refusePendingMigration(Plan &plan, const ClusterState &state)
 void warnOfCriticalProblem(Plan &plan, const ClusterState &state, const Wording &wording,
                            const std::function<bool(const Finding &)> &concerns)
 {
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
     for (const Problem &problem : diagnosis->problems) {
         if (problem.severity == Severity::Critical && concerns(problem.cause()))
             return addReason(plan, {PlanReason::Kind::NotNow,

@@ -96,8 +96,8 @@ void ImpactMeter::noteIncidents(const ClusterState &state)
     if (m_older.isEmpty() && incidentsOf(state).empty())
         return;
     QSet<QString> lasting;
-    for (const ClusterState *view : {&state, &stableOf(state)}) {
-        for (const Finding &finding : view->findings)
+    for (const std::vector<Finding> *findings : {&state.findings, &state.confirmedFindings()}) {
+        for (const Finding &finding : *findings)
             lasting += kinOf(faultsOf(*state.file, finding));
     }
     m_older.removeIf([&lasting](const auto &each) { return !lasting.contains(each.key()); });
@@ -116,7 +116,7 @@ void ImpactMeter::noteIncidents(const ClusterState &state)
                             .join(u' ')
                             .simplified();
         }
-        const bool isUnplanned = problemOf(incident, *state.file, *diagnosisOf(stableOf(state)));
+        const bool isUnplanned = problemOf(incident, *state.file, *diagnosisOf(state));
         if (isNew && isUnplanned && incident.isRoot())
             m_impact.noteIncident(keys, incident.message);
     }

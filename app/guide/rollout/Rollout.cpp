@@ -285,7 +285,7 @@ void Rollout::observe(const ClusterStatePtr &state)
     count(*state);
     m_hasProxySpread = m_hasProxySpread || gates::isProxySpreading(*state);
     const bool isTakenUp = m_state.interruptions > 0 || !m_state.plan->request.undo.isEmpty();
-    m_meter.observe(*state, !isTakenUp || !stableOf(*state).plannedWork.isEmpty() || expectations().isEmpty());
+    m_meter.observe(*state, !isTakenUp || !state->plannedWork.isEmpty() || expectations().isEmpty());
     while (judge() && advance()) {
     }
     if (!m_state.isOver() && m_meter.hasNewsSince(m_state.impact))

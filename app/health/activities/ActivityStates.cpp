@@ -54,7 +54,7 @@ bool hasWorkedLately(const ClusterState &state, const WayReading &reading)
     if (!reading.workedAt || state.at - *reading.workedAt > 1h)
         return false;
     const QDateTime worked = state.utc.addMSecs(-((state.at - *reading.workedAt + state.file->interval) / 1ms));
-    return std::ranges::none_of(state.findings, [&](const Finding &each) {
+    return std::ranges::none_of(state.confirmedFindings(), [&](const Finding &each) {
         const PartKind *part =
             each.severity == Severity::Critical && each.since > worked ? PartSubject::of(each).failing() : nullptr;
         return part && (part->kind == u"proxy" || reading.way->needs.contains(part->id) ||
@@ -86,7 +86,7 @@ void addCounted(const ClusterState &state, ActivityState &activity)
     });
     activity.perMinute = 0;
     // Users who are said to get errors are not also said to be served.
-    const bool areErrorsHigh = std::ranges::contains(state.findings, Code::ErrorsHigh, &Finding::code);
+    const bool areErrorsHigh = std::ranges::contains(state.confirmedFindings(), Code::ErrorsHigh, &Finding::code);
     for (const WayReading &each : state.activities->ways) {
         if (each.way->activity != activity.type)
             continue;
@@ -154,7 +154,7 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
         if (holds && state.targets[i]->settings.isProxy == state.file->hasProxy())
             workedAt = std::max(workedAt, std::optional(seen->second.at));
     }
-    if (hasPassed && !hasFailed && activity.lack != ActivityLack::Successes && state.state != State::Critical &&
+    if (hasPassed && !hasFailed && activity.lack != ActivityLack::Successes && state.confirmedState() != State::Critical &&
         !state.isOffline && !state.isPaused)
         activity.level = ActivityLevel::Ok;
     const auto utcOf = [&](std::optional<TimePoint> at) {
@@ -206,9 +206,8 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
 {
     if (const Judgement *made = state.judgement.made.get(); made && made->activities)
         return *made->activities;
-    const ClusterState &stable = stableOf(state);
     std::map<QString, ProductSight> products;
-    for (const TargetStatePtr &target : stable.targets) {
+    for (const TargetStatePtr &target : state.targets) {
         if (!servesUsers(target->settings))
             continue;
         if (ProductSight &sight = products[target->settings.product];
@@ -224,15 +223,15 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
         // Any server may have no users at all; only its own access log tells.
         if (products.contains(type.product) &&
             (!profileOf(type.product).isAnyServer ||
-             (type.product == stable.file->product && stable.activities && stable.activities->log)))
-            activities.push_back(unjudged(stable, type, products.at(type.product)));
+             (type.product == state.file->product && state.activities && state.activities->log)))
+            activities.push_back(unjudged(state, type, products.at(type.product)));
     }
-    const std::vector<Finding> drained = Regression::drainedIn(stable.findings);
-    for (const Finding &finding : stable.findings) {
+    const std::vector<Finding> drained = Regression::drainedIn(state.confirmedFindings());
+    for (const Finding &finding : state.confirmedFindings()) {
         if (Regression::isOutOfReach(finding, drained))
             continue;
         const bool isHeldInUse = finding.code == Code::UpgradeHeld && !finding.evidence->work.isChecking &&
-                                 std::ranges::count(stable.plannedWork.drains, finding.evidence->work.on->value(0),
+                                 std::ranges::count(state.plannedWork.drains, finding.evidence->work.on->value(0),
                                                     &PlannedWork::Work::node) == 0;
         const Activity *type = isHeldInUse ? activityNamed(*finding.evidence->subject.activity) : activityOf(finding);
         const auto activity = std::ranges::find(activities, type, &ActivityState::type);

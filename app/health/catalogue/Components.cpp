@@ -254,6 +254,7 @@ public:
          .breaks = Need::Parts,
          .charts = Shown::Requests,
          .traits = Trait::Uncounted,
+         .wait = Wait::Peers,
          .sentence = failed,
          .brief = failedBrief,
          .advice = failedAdvice,

@@ -86,6 +86,7 @@ public:
          .needs = Need::Links,
          .charts = Shown::Delivery,
          .traits = {Trait::OfRequests, Trait::Symptom},
+         .wait = Wait::Canary,
          .hardship = QT_TR_NOOP("New messages reach users late."),
          .sentence = slow,
          .brief = QT_TR_NOOP("posts arrive slowly"),

@@ -49,7 +49,7 @@ enum class Rank {
     Effect ///< everything else, such as what users notice
 };
 
-/// How long a finding must hold before it becomes an incident.
+/// How long a finding must hold before it counts.
 enum class Hold {
     None,  ///< its rule already tried twice, or the value does not fluctuate
     Retry, ///< `retryAfter`
@@ -102,8 +102,19 @@ enum class Trait {
     Implied = 1 << 7,      ///< as an effect, it adds nothing to its cause and the impact
     AtDoor = 1 << 8,       ///< follows when a node turns requests away
     Symptom = 1 << 9,      ///< it says who answered what, but not why
+    Sampled = 1 << 10,     ///< it stays the same fault whichever endpoints or requests show it
 };
 Q_DECLARE_FLAGS(Traits, Trait)
+
+/// What a finding waits for. By default, those are the answers of its targets, and the answers that may explain it.
+enum class Wait {
+    Usual,
+    Nothing,
+    Outages,    ///< also the other targets: what goes down together is told together, and returns together
+    Peers,      ///< also the reports of all nodes that share its part; two that agree confirm each other
+    NewFailure, ///< once its cause has gone, a request that fails anew, because a rate reaches minutes back
+    Canary      ///< once its cause has gone, the canary's turn on each node
+};
 
 /// The facts in which a finding shows. Only while they can be read does its absence prove a recovery.
 enum class ShownIn {
@@ -223,6 +234,7 @@ struct Entry // NOLINT(clang-analyzer-optin.performance.Padding): in the order i
     ClusterNeeds breaks = {};
     ShownFigures charts = {};
     Traits traits = {};
+    Wait wait = Wait::Usual;
     const char *hardship = nullptr; ///< what users notice although no request fails
     /// One clause: no full stop, and a lower-case first letter unless it begins with a name, so that it
     /// fits anywhere in a sentence. What stands before `{cut}` is its headline, if the whole is too long for one.

@@ -311,6 +311,7 @@ public:
          .breaks = Need::Requests,
          .charts = Shown::Requests,
          .traits = {Trait::OfRequests, Trait::InDumps, Trait::Implied, Trait::Symptom},
+         .wait = Wait::NewFailure,
          .sentence = failing,
          .brief = QT_TR_NOOP("requests fail"),
          .advice = failingAdvice,

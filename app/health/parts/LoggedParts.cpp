@@ -21,11 +21,15 @@ QList<const PartKind *> partsAccountedForBy(const Finding &seen)
         (family == Family::Database && !isCritical && !Acute.contains(seen.code)))
         return {};
     const PartKind *failing = PartSubject::of(seen).failing();
-    const bool isOfRequests = seen.code == Code::ErrorsHigh || isOfActivity(seen.code) ||
-                              seen.code == Code::ClusterOverloaded || (failing && isCritical && !failing->isOptional);
-    QList<const PartKind *> parts(isOfRequests ? 1 : 0, nullptr);
+    // Requests may fail at any part. A part that fails makes requests fail, but not the other parts.
+    const bool isOfRequests =
+        seen.code == Code::ErrorsHigh || isOfActivity(seen.code) || seen.code == Code::ClusterOverloaded;
+    const bool failsRequests = failing && isCritical && !failing->isOptional;
+    QList<const PartKind *> parts(isOfRequests || failsRequests ? 1 : 0, nullptr);
     for (const PartKind &part : partKinds()) {
-        if ((failing && failing->kind == part.kind) || (isOfRequests && !part.isOptional) ||
+        const bool followsIt =
+            failing && (failing->kind == part.kind || (failsRequests && !part.isOptional && part.needs.contains(failing->id)));
+        if (followsIt || (isOfRequests && !part.isOptional) ||
             (isOfActivity(seen.code) && !part.isBackground && isSuspectOf(seen, part)))
             parts.append(&part);
     }

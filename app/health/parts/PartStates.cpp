@@ -36,7 +36,7 @@ public:
         }
         for (const TargetStatePtr &target : m_state.targets)
             addSuccesses(*target);
-        for (const Finding &finding : m_state.findings)
+        for (const Finding &finding : m_state.confirmedFindings())
             addFinding(finding);
         for (PartState &part : m_parts)
             judge(part);
@@ -80,8 +80,9 @@ private:
                               isProxy ? QString() : target.settings.name);
         part.target = target.id;
         part.address = target.settings.url.adjusted(QUrl::RemoveUserInfo).authority();
-        part.state = target.state;
-        part.findings = target.findings;
+        part.state = m_state.confirmedState(target.id);
+        std::ranges::copy_if(m_state.confirmedFindings(), std::back_inserter(part.findings),
+                             [&target](const Finding &each) { return std::ranges::contains(each.targets, target.id); });
     }
 
     void note(const TargetState &node, const PartSubject &subject, bool isWorking)

@@ -207,6 +207,22 @@ void askCanary(const RuleInput &input, WayTracker &tracker)
         tracker.noteCanary(hasPassed);
 }
 
+/// Whether the failed attempts hung for so long that they were made before the canary's newest one, which worked.
+bool mayBeBacklog(const RuleInput &input, const WayReading &reading)
+{
+    const Attempts &attempts = reading.failing.attempts;
+    if (!input.file->canary || attempts.failed() == 0 || !reading.failing.nodes.empty())
+        return false;
+    const Milliseconds waited(qint64(1000 * attempts.failedSeconds / attempts.failed()));
+    std::pair<TimePoint, bool> newest{TimePoint::min(), false};
+    for (const TargetInput &node : input.targets) {
+        bool hasWorked = false;
+        if (const Outcome *attempt = canaryAttemptAt(*reading.way->activity, *node.facts, hasWorked))
+            newest = std::max(newest, {attempt->at, hasWorked});
+    }
+    return waited > input.file->interval && newest.second && newest.first > reading.streak.last - waited;
+}
+
 /// The first way speaks for its activity.
 using Symptoms = std::map<std::pair<const Activity *, Code>, Finding>;
 
@@ -236,6 +252,8 @@ void addSymptoms(const RuleInput &input, WayTrackers &ways, const Findings &find
             continue;
         if (code == Code::ActivityFailing)
             symptom.evidence.edit().figures.share = rounded(lostShare(ways, *reading.way->activity), 0.01);
+        if (code == Code::ActivityFailing && mayBeBacklog(input, reading))
+            symptom.certainty = Finding::Certainty::Tentative;
         symptoms.try_emplace({reading.way->activity, code}, symptom);
     }
 }
@@ -334,14 +352,14 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
                                 : 0.55;
         const bool isMost = (share > most && !mayBeLag) || lacksPrimary;
         if (symptom.code == Code::ActivityFailing) {
-
             symptom.evidence.edit().users.doMostFail = isMost;
             passOnPart(symptom, findings);
             nameLoneWay(ledger, activity, symptom.evidence.edit());
         }
         findings.add(isMost && activity.isEssential ? Severity::Critical : Severity::Warning, symptom.code,
                      symptom.targets, symptom.evidence);
-        if (symptom.evidence->users.isByCanary && *symptom.evidence->figures.attempts < input.attempts)
+        const bool isSingle = symptom.evidence->users.isByCanary && *symptom.evidence->figures.attempts < input.attempts;
+        if (isSingle || symptom.certainty == Finding::Certainty::Tentative)
             findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
     }
 }

@@ -80,6 +80,24 @@ struct TargetState
 
 using TargetStatePtr = std::shared_ptr<const TargetState>;
 
+/// What is certain enough to tell people: in the sentence, incidents, alerts and the lines of `watch`. It does not
+/// change while an answer is pending that may explain a change. See FindingTracker.
+struct Confirmed
+{
+    /// What the sentence says of a target.
+    struct Target
+    {
+        State state = State::Unknown;
+        std::optional<QString> version = {};
+        bool isOutdated = false; ///< see isOutdated()
+        bool hasGossipList = false;
+    };
+
+    State state = State::Unknown;
+    std::vector<Finding> findings = {}; ///< with what follows from them, worst first
+    std::vector<Target> targets = {};   ///< by TargetId
+};
+
 /// The state of one cluster at one moment, as shown by the window and printed by the commands. Immutable.
 struct ClusterState
 {
@@ -93,31 +111,26 @@ struct ClusterState
     PlannedWork plannedWork;             ///< work in progress on the cluster
     /// See activitiesOf(). Null: no rates are known.
     std::shared_ptr<const ActivityReadings> activities;
-    /// See diagnosisOf(). Whoever changes the findings of a copy resets it.
+    /// Null: everything counts at once, as in a single round. Whoever changes the findings of a copy resets it.
+    std::shared_ptr<const Confirmed> confirmed;
+    /// Of the confirmed findings, and reset with them. See diagnosisOf().
     std::shared_ptr<const Diagnosis> diagnosis;
     JudgementOfState judgement = {};
-    /// What people are told; see stableOf(). Null: this state itself.
-    std::shared_ptr<const ClusterState> stable;
-    /// When the stable state last changed to people. Invalid for a single round.
+    /// When the sentence last changed in more than its figures. Invalid for a single round.
     QDateTime changedAt;
     TimePoint at;
     QDateTime startedAt;
     QDateTime utc;
 
     const TargetState &target(TargetId id) const { return *targets[id.index()]; }
+    State confirmedState() const { return confirmed ? confirmed->state : state; }
+    State confirmedState(TargetId id) const
+    {
+        return confirmed ? confirmed->targets[id.index()].state : target(id).state;
+    }
+    const std::vector<Finding> &confirmedFindings() const { return confirmed ? confirmed->findings : findings; }
 };
 
 using ClusterStatePtr = std::shared_ptr<const ClusterState>;
-
-/// The state as people are told of it: by the sentence, incidents, notifications and `watch`. It contains only what is
-/// certain, and does not change while an answer is pending that may explain a change. See Stabilizer.
-inline const ClusterState &stableOf(const ClusterState &state)
-{
-    return state.stable ? *state.stable : state;
-}
-inline ClusterStatePtr stableOf(const ClusterStatePtr &state)
-{
-    return state->stable ? state->stable : state;
-}
 
 } // namespace rollcall

@@ -50,7 +50,7 @@ struct Finding
         Seen,
         Confirmed, ///< seen again after `retryAfter`
     };
-    /// How sure it is. A report contains every finding; the Stabilizer decides which ones people are told of.
+    /// How sure it is. A report contains every finding; FindingTracker decides which ones people are told of.
     Certainty certainty = Certainty::Seen;
     /// When opened files last show it. Invalid in a watch.
     QDateTime until = {};

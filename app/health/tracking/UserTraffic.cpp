@@ -107,7 +107,11 @@ void UserTraffic::add(const NodeRound &round)
     if (m_recent.failed == 0)
         m_test = {};
     m_isSevere = isHigh() && share >= (m_isSevere ? 0.3 : 0.5);
-    m_isOfBacklog = isHigh() && (wasHigh ? m_isOfBacklog && added.failed == 0 : hasOnlyBacklog(round));
+    // A minute, because readings that were asked for early make a usual round look long.
+    const auto length = round.to - round.from;
+    const bool followsGap = length > std::chrono::minutes(1) && length > 3 * m_roundLength.value_or(length);
+    m_roundLength = length;
+    m_isOfBacklog = isHigh() && (wasHigh ? m_isOfBacklog && added.failed == 0 : followsGap || hasOnlyBacklog(round));
     if (isHigh() && added.count > 0)
         m_stretches.back().isUsual = false;
 }

@@ -31,7 +31,8 @@ public:
     TimePoint::duration idleFor() const { return m_at - m_usedAt; }
     /// Whether a share well above the usual one fails, however few requests that are.
     bool isHigh() const { return m_test.failed() >= 2; }
-    /// Whether that rests only on requests that hung, and so may have met a fault that is over.
+    /// Whether that rests only on requests that hung, or that were counted after a gap in the readings. They may have
+    /// met a fault that is over.
     bool isOfBacklog() const { return m_isOfBacklog; }
     /// The requests that have failed since it last became high.
     double failedWhileHigh() const { return m_test.failed(); }
@@ -65,6 +66,7 @@ private:
     std::optional<double> m_cores;
     FailureTest m_test;
     TimePoint m_at;
+    std::optional<TimePoint::duration> m_roundLength; ///< of the last one
     TimePoint m_quietAt;
     TimePoint m_usedAt;
     TimePoint m_turnedAt = TimePoint::min();

@@ -28,7 +28,7 @@ WorkInProgress WorkInProgress::of(const ClusterState &state)
     WorkInProgress work;
     if (state.plannedWork.isEmpty())
         return work;
-    for (const Finding &finding : state.findings) {
+    for (const Finding &finding : state.confirmedFindings()) {
         work.isMixed = work.isMixed || finding.code == Code::UpgradeMixedVersions;
         if (finding.isPlanned && (finding.code == Code::NodeUnreachable || finding.code == Code::DatabaseUnreachable))
             work.stopped.insert(work.stopped.end(), finding.targets.begin(), finding.targets.end());
@@ -43,7 +43,7 @@ WorkInProgress WorkInProgress::of(const ClusterState &state)
 
 bool isOnlyPlanned(const ClusterState &state)
 {
-    return state.state == State::Ok && !state.isOffline && !WorkInProgress::of(state).isEmpty();
+    return state.confirmedState() == State::Ok && !state.isOffline && !WorkInProgress::of(state).isEmpty();
 }
 
 bool isOnlyPlanned(const ClusterState &state, const TargetState &target)

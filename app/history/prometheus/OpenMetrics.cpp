@@ -159,38 +159,37 @@ void addProblems(Exposition &out, const ClusterState &state, const std::vector<M
 QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> &incidents,
                          const std::vector<MaintenanceWindow> &windows)
 {
-    const ClusterState &told = stableOf(state);
     Exposition out(state.file->name);
     out.add(
         "cluster_info", "The cluster, and the version of Rollcall that watches it.",
         {{"group", state.file->group}, {"product", state.file->product}, {"version", QStringLiteral(ROLLCALL_VERSION)}},
         1);
-    out.add("offline", "Whether Rollcall itself is cut off from the cluster.", {}, told.isOffline);
+    out.add("offline", "Whether Rollcall itself is cut off from the cluster.", {}, state.isOffline);
     out.add("maintenance", "Whether a maintenance window covers the whole cluster.", {},
             isMaintained(windows, {}, state.utc));
     out.addState("cluster_state", "1 for the current state of the cluster.", {},
-                 state.isFirstSweep ? State::Unknown : told.state);
-    for (const TargetStatePtr &target : told.targets) {
+                 state.isFirstSweep ? State::Unknown : state.confirmedState());
+    for (const TargetStatePtr &target : state.targets) {
         if (target->settings.isDatabase)
             out.addState("database_state", "1 for the current state of a database server.",
-                         {{"server", target->settings.name}}, target->state);
+                         {{"server", target->settings.name}}, state.confirmedState(target->id));
         else
             out.addState("node_state", "1 for the current state of a node or the proxy.",
-                         {{"node", target->settings.name}}, target->state);
+                         {{"node", target->settings.name}}, state.confirmedState(target->id));
     }
     for (const TargetStatePtr &target : state.targets)
         (target->settings.isDatabase ? addDatabase : addProbes)(out, *target);
-    for (const Finding &finding : told.findings) {
+    for (const Finding &finding : state.confirmedFindings()) {
         for (const TargetId id : finding.targets.empty() ? std::vector{TargetId{}} : finding.targets)
             out.add("finding", "A current finding, once for each node that it names.",
                     {{"code", codeName(finding.code)},
                      {"severity", severityName(finding.severity)},
-                     {"node", id.isValid() ? told.file->targetName(id) : QString()},
+                     {"node", id.isValid() ? state.file->targetName(id) : QString()},
                      {"subject", finding.evidence->subject.text()},
                      {"planned", flag(finding.isPlanned)}},
                     1);
     }
-    addProblems(out, told, windows);
+    addProblems(out, state, windows);
     for (const ActivityState &activity : activitiesOf(state))
         addActivity(out, activity);
     out.add("open_incidents", "Open incidents that no other incident explains.", {},

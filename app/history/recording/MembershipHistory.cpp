@@ -86,7 +86,7 @@ MembershipHistory MembershipHistory::read(const QString &recording, const Record
     // An exported recording lacks the change that led to its first state.
     if (outline.first && std::ssize(outline.changes) < MostMembershipStates &&
         (!hasRow || find.value(0).toLongLong() > outline.first->utc.toMSecsSinceEpoch()))
-        history.add(outline.first->utc.toMSecsSinceEpoch(), stableOf(*outline.first));
+        history.add(outline.first->utc.toMSecsSinceEpoch(), *outline.first);
     OutlineReader reader;
     for (; hasRow; hasRow = find.next()) {
         StateChange change;

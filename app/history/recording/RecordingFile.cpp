@@ -45,8 +45,8 @@ QByteArray hashOf(const QByteArray &content)
 /// every answer. Targets go by name, because ids change with the file.
 QString outlineOf(const ClusterState &state)
 {
-    QString outline = QString::number(static_cast<int>(state.state));
-    for (const Finding &finding : state.findings) {
+    QString outline = QString::number(static_cast<int>(state.confirmedState()));
+    for (const Finding &finding : state.confirmedFindings()) {
         outline += u'|' + codeName(finding.code) + u':' + QString::number(static_cast<int>(finding.severity));
         for (const TargetId target : finding.targets)
             outline += u',' + state.file->targetName(target);
@@ -470,18 +470,17 @@ bool RecordingFile::writeState(const ClusterState &state, int flags)
         return false;
     if (state.isFirstSweep || (flags & LeadsIn) != 0)
         return true;
-    const ClusterState &stable = stableOf(state);
-    QString outline = outlineOf(stable);
+    QString outline = outlineOf(state);
     if (outline == m_outline)
         return true;
     m_outline = std::move(outline);
     ++m_changesWritten;
-    QString verdict = m_redaction.text(verdictOf(stable));
-    QByteArray content = outlineToBytes(stable, m_redaction);
+    QString verdict = m_redaction.text(verdictOf(state));
+    QByteArray content = outlineToBytes(state, m_redaction);
     if (m_people)
         content = m_people->change(content, verdict);
     return run(query, u"INSERT INTO change(session, utc, state, verdict, content) VALUES (?, ?, ?, ?, ?)"_s,
-               {m_session, utc, stateName(stable.state), verdict, qCompress(content)});
+               {m_session, utc, stateName(state.confirmedState()), verdict, qCompress(content)});
 }
 
 qint64 RecordingFile::nanoseconds(TimePoint at) const

@@ -63,7 +63,7 @@ ReportWriter::Cell presentWord(const StatusPage &page)
         (page.present->isPlanned && page.present->level > UptimeSpan::Level::Served))
         return harmWord(*page.present);
     if (page.present->level == UptimeSpan::Level::Unclear)
-        return stableOf(*page.state).state < State::Warning
+        return page.state->confirmedState() < State::Warning
                    ? ReportWriter::Cell{u"The state is unknown: a request failed, and none like it has worked since"_s,
                                         u"unknown"_s}
                    : ReportWriter::Cell{u"There is a problem that may affect you"_s, u"warning"_s};

@@ -51,7 +51,7 @@ QStringList suspectsOf(const ClusterState &state)
         if (countsGoroutines(finding.code))
             add(finding);
     }
-    for (const Finding &finding : stableOf(state).findings) {
+    for (const Finding &finding : state.confirmedFindings()) {
         if (countsGoroutines(finding.code) || (isAboutHanging(finding) && !finding.isPlanned))
             add(finding);
     }

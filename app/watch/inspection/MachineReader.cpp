@@ -21,7 +21,7 @@ using WantedCommands = std::map<QString, std::pair<const TargetState *, QStringL
 WantedCommands wantedCommands(const ClusterState &state)
 {
     WantedCommands wanted;
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
     for (const Problem &problem : diagnosis->problems) {
         const Leads leads = leadsOf(state, problem);
         for (const TargetState *node : leads.nodes) {

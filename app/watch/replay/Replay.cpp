@@ -324,23 +324,21 @@ struct Replay::Private : Replay::Place, recording::Extent
 
     ClusterStatePtr run(qint64 utc, TimePoint at, int flags)
     {
-        const QDateTime when = QDateTime::fromMSecsSinceEpoch(utc, Utc);
-        keeper->evaluate(at, when, isFresh);
-        keeper->evaluator().takeRechecks();
-        keeper->build([] { return false; });
-        isFresh = false;
         for (Target &target : targets) {
             for (const auto &[probe, id] : target.later)
                 target.answers[probe] = id;
             target.later.clear();
         }
-        return keeper->state({.file = file,
-                              .isPaused = (flags & WasPaused) != 0,
-                              .isFirstSweep = (flags & WasFirstSweep) != 0,
-                              .plannedWork = keeper->evaluator().plannedWork(),
-                              .at = at,
-                              .startedAt = startedAt,
-                              .utc = when});
+        const ClusterMoment moment{.file = file,
+                                   .isPaused = (flags & WasPaused) != 0,
+                                   .isFirstSweep = (flags & WasFirstSweep) != 0,
+                                   .plannedWork = keeper->evaluator().plannedWork(),
+                                   .at = at,
+                                   .startedAt = startedAt,
+                                   .utc = QDateTime::fromMSecsSinceEpoch(utc, Utc)};
+        ClusterStatePtr made = keeper->snapshot({moment, std::exchange(isFresh, false)});
+        keeper->evaluator().takeRechecks();
+        return made;
     }
 
     /// Processes entries up to and including the next moment, unless that is after `last`; again while `goesOn`.

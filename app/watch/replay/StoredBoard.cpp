@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/replay/StoredBoard.h"
+#include "health/Healthy.h"
 
 #include "base/Utc.h"
 #include "history/recording/FlightRecorder.h"
@@ -94,9 +95,7 @@ ClusterStatePtr compose(const ClusterState &change, const ClusterState &present,
         }
         each = std::move(target);
     }
-    auto told = std::make_shared<ClusterState>(change);
-    told->file = state->file;
-    state->stable = std::move(told);
+    state->confirmed = confirmedOf(change);
     return state;
 }
 
@@ -143,8 +142,10 @@ ClusterStatePtr completed(const ClusterState &replayed, const ClusterStatePtr &s
     auto state = std::make_shared<ClusterState>(replayed);
     if (!haveSameTargets(replayed, *stored) || replayed.isFirstSweep)
         return state;
-    if (!std::ranges::is_permutation(stableOf(replayed).findings, stored->findings, isSameFinding))
-        state->stable = stableOf(stored);
+    if (!std::ranges::is_permutation(replayed.confirmedFindings(), stored->findings, isSameFinding)) {
+        state->confirmed = confirmedOf(*stored);
+        state->diagnosis.reset();
+    }
     const auto shift = replayed.at + Milliseconds(replayed.utc.msecsTo(stored->utc)) - stored->at;
     for (TargetStatePtr &each : state->targets) {
         auto target = std::make_shared<TargetState>(*each);

@@ -38,7 +38,7 @@ protected:
         ASSERT_THAT(rail(), testing::StartsWith("board"));
     }
 
-    QJsonObject shown() { return toReport(stableOf(*window().timeline().state(window().currentCluster()))); }
+    QJsonObject shown() { return toReport(*window().timeline().state(window().currentCluster())); }
 
     void expectBoardAsReported(const QString &fault, const QStringList &options = {})
     {

@@ -99,7 +99,7 @@ protected:
                    code == Code::GoroutinesAbovePeers;
         };
         const auto isShown = [&] {
-            const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*live.state(key)));
+            const DiagnosisPtr diagnosis = diagnosisOf(*live.state(key));
             if (diagnosis->problems.empty())
                 return false;
             const Problem &first = diagnosis->problems.front();
@@ -208,7 +208,7 @@ protected:
     {
         QAbstractButton *button = buttons().value(label);
         ASSERT_TRUE(button && button->isEnabled()) << qPrintable(pageText());
-        const ClusterStatePtr state = stableOf(live.state(key));
+        const ClusterStatePtr state = live.state(key);
         const Problem problem = *card().problem();
         const ProblemStory story = storyOf(*state, problem, words::wording());
         const std::vector<TargetId> &affected = problem.affected();

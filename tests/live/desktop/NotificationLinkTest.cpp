@@ -48,7 +48,7 @@ void noticeIsAcknowledged()
     Desk desk;
     ASSERT_TRUE(waitFor([&] { return desk.notifications.desktop().isAvailable(); }));
     desk.breakDown({2});
-    EXPECT_EQ(Dunst::displayed(), 0) << "what begins together is told at once";
+    EXPECT_EQ(Dunst::displayed(), 0) << "the findings of one fault come together first";
     desk.wait(3s);
     ASSERT_TRUE(waitFor([] { return Dunst::displayed() == 1; })) << dunst.log().toStdString();
     // Its last line: the daemon writes one after the other.
@@ -86,7 +86,7 @@ void noticeShowsItsIncident()
     desk.window->setWindowState(Qt::WindowMinimized);
     ASSERT_TRUE(waitFor([&] { return !desk.window->isActiveWindow(); }));
     desk.breakDown({1, 3});
-    desk.wait(3s);
+    desk.wait(2min); // the pause between two updates
     ASSERT_TRUE(waitFor([] { return Dunst::displayed() == 1; })) << dunst.log().toStdString();
     EXPECT_TRUE(waitFor([&] { return dunst.log().contains(u"2 of 5 nodes"_s); })) << "the problem has spread";
     dunst.press(u"show"_s);

@@ -45,8 +45,8 @@ protected:
     {
         for (; longest > 0s && !isDone(); longest -= 2s) {
             watched.runUntil(2s, [] { return false; });
-            for (const QJsonValue alert : ledger.take(watched.snapshot(), incidents, silences, {}, watched.clock.now()))
-                alerts << alert.toObject();
+            for (const Alert &alert : ledger.take(watched.snapshot(), incidents, silences, {}, watched.clock.now()))
+                alerts << toJson(alert);
             if (const auto line = printer.lineFor(*watched.snapshot(), Output(-1)))
                 lines << *line;
             writes += incidents.take(*watched.snapshot()).size() + (ledger.takeChange() ? 1 : 0);

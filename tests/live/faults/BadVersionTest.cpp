@@ -52,7 +52,7 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     GuideFollow guide(watched.watch(), watched.clock, {out, out}, options);
     guide.start();
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(8), [&watched] {
-        return std::ranges::count(watched.state().findings, Code::UpgradeHeld, &Finding::code) > 0;
+        return std::ranges::count(watched.state().confirmedFindings(), Code::UpgradeHeld, &Finding::code) > 0;
     }));
     EXPECT_EQ(headlineOf(watched.state(), Wording()).toStdString(), "The upgrade is on hold: " + symptom + " on node1");
     EXPECT_EQ(diagnosisOf(watched.state())->problems.size(), 1U);
@@ -82,7 +82,7 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     ASSERT_EQ(tracks.size(), 1U);
     for (const UptimeSpan &felt : tracks.front().incident.felt())
         EXPECT_LE(felt.to, drainedAt + 1000);
-    EXPECT_EQ(std::ranges::count(watched.state().findings, Code::ErrorsHigh, &Finding::code), 0);
+    EXPECT_EQ(std::ranges::count(watched.state().confirmedFindings(), Code::ErrorsHigh, &Finding::code), 0);
     guide.answer(u"yes"_s);
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->trial() != nullptr; }));
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(4), [&guide] { return guide.rollout()->canSetAside(); }))
@@ -169,7 +169,7 @@ TEST_F(UncountedUsers, LeavingTheQuestionRaisesAnAlert)
     guide->interrupt();
     EXPECT_TRUE(guide->hasStopped());
     EXPECT_TRUE(watched->runUntil(std::chrono::seconds(10), [this] {
-        return std::ranges::count(watched->state().findings, Code::UpgradeStopped, &Finding::code) > 0;
+        return std::ranges::count(watched->state().confirmedFindings(), Code::UpgradeStopped, &Finding::code) > 0;
     }));
 }
 

@@ -58,14 +58,14 @@ TEST(FirstMinute, TheTrafficFitsTheConnections)
 TEST(FirstMinute, ARestartedNodeRaisesNoAlarmWhileItsUsersReturn)
 {
     WatchedDemo watched(DemoCluster::Options(), true);
-    const auto isWell = [&watched] { return watched.state().state == State::Ok; };
+    const auto isWell = [&watched] { return watched.state().confirmedState() == State::Ok; };
     ASSERT_TRUE(watched.runUntil(1min, isWell));
     for (const QString &node : {u"node1"_s, u"node2"_s}) {
         ASSERT_TRUE(watched.demo.perform(DemoCluster::NodeTask::Stop, node).ok());
         ASSERT_TRUE(watched.demo.perform(DemoCluster::NodeTask::Start, node).ok());
     }
     EXPECT_FALSE(watched.runUntil(3min, [&watched] {
-        return std::ranges::any_of(watched.state().findings,
+        return std::ranges::any_of(watched.state().confirmedFindings(),
                                    [](const Finding &each) { return familyOf(each.code) == Family::Load; });
     })) << qPrintable(headlineOf(watched.state()));
     EXPECT_TRUE(isWell());

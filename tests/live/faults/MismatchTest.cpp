@@ -23,8 +23,8 @@ struct Mismatch : testing::Test
 
     const Finding *mismatch() const
     {
-        const auto found = std::ranges::find(site.state().findings, Code::ConfigMismatch, &Finding::code);
-        return found == site.state().findings.end() ? nullptr : &*found;
+        const auto found = std::ranges::find(site.state().confirmedFindings(), Code::ConfigMismatch, &Finding::code);
+        return found == site.state().confirmedFindings().end() ? nullptr : &*found;
     }
     void reloadWith(const QString &server, const QStringList &nodes)
     {
@@ -46,7 +46,7 @@ TEST_F(Mismatch, AReloadedSettingShowsWithinAMinuteThoughNoHashMoves)
     EXPECT_EQ(*mismatch()->evidence->compared.keys, QStringList{u"EmailSettings.SMTPServer"_s});
     EXPECT_EQ(site.state().target({0}).configHash, site.state().target({1}).configHash);
     reloadWith(u"other.example.com"_s, {u"node1"_s, u"node3"_s});
-    EXPECT_TRUE(site.runUntil(75s, [this] { return site.state().state == State::Ok; }));
+    EXPECT_TRUE(site.runUntil(75s, [this] { return site.state().confirmedState() == State::Ok; }));
 }
 
 TEST_F(Mismatch, AChangeOfAllNodesIsNeverOne)

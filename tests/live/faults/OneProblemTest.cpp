@@ -73,7 +73,7 @@ TEST(OneProblemOfAll, TheImpactDoesNotDenyTheErrorsOfOneNode)
     WatchedDemo watched(3, false);
     ASSERT_TRUE(watched.demo.inject(u"version-mismatch"_s, nodeName(2)).ok());
     ASSERT_TRUE(watched.runUntil(2min, [&] {
-        return std::ranges::count(watched.state().findings, Code::ErrorsAbovePeers, &Finding::code) > 0;
+        return std::ranges::count(watched.state().confirmedFindings(), Code::ErrorsAbovePeers, &Finding::code) > 0;
     }));
     EXPECT_THAT(userImpactOf(watched.state()).text.toStdString(), testing::EndsWith("requests failed."));
 }

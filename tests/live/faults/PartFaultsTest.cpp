@@ -38,7 +38,7 @@ TEST_P(FaultOfService, BlamesThePartAndEndsWithIt)
         ASSERT_TRUE(watched.demo.inject(fault.name).ok());
         ASSERT_TRUE(watched.demo.mend().ok());
     }
-    const auto isWell = [&] { return watched.state().state == State::Ok; };
+    const auto isWell = [&] { return watched.state().confirmedState() == State::Ok; };
     ASSERT_TRUE(watched.runUntil(2min, isWell));
     ASSERT_FALSE(watched.runUntil(20s, std::not_fn(isWell)));
     ASSERT_TRUE(watched.demo.inject(fault.name).ok());
@@ -79,7 +79,7 @@ TEST(PartFaults, OneNodesLinkKeepsItsCauseUntilItIsOver)
     ASSERT_FALSE(watched.runUntil(1min, std::not_fn(isNamed)));
     ASSERT_TRUE(watched.demo.mend().ok());
     EXPECT_TRUE(watched.runUntil(3min, std::not_fn(isNamed)));
-    EXPECT_EQ(watched.state().state, State::Ok) << headlineOf(watched.state()).toStdString();
+    EXPECT_EQ(watched.state().confirmedState(), State::Ok) << headlineOf(watched.state()).toStdString();
 }
 
 TEST(PartFaults, NeitherHideNorTakeOverOtherFaults)

@@ -64,29 +64,28 @@ struct Told
 
     explicit Told(const ClusterState &now) : from(now.utc.time()), until(23, 59, 59)
     {
-        const ClusterState &stable = stableOf(now);
-        const UserImpact users = userImpactOf(stable);
-        state = stateName(stable.state);
+        const UserImpact users = userImpactOf(now);
+        state = stateName(now.confirmedState());
         impact = toJson(users).value(u"level").toString();
         others << users.text;
         for (const QJsonValue each : users.activities) {
             if (each[u"state"] == "slow"_L1 || each[u"state"] == "failing"_L1)
                 activities.insert(each[u"id"].toString());
         }
-        for (const PartState &part : diagnosedParts(stable)) {
+        for (const PartState &part : diagnosedParts(now)) {
             if (part.state > State::Unknown)
                 blamed.insert(part.kind);
         }
-        const DiagnosisPtr diagnosis = diagnosisOf(stable);
+        const DiagnosisPtr diagnosis = diagnosisOf(now);
         for (const Problem &problem : diagnosis->problems) {
             ids.insert(problem.id);
             for (const TargetId id : problem.blamed)
-                blamed.insert(stable.file->targetName(id));
+                blamed.insert(now.file->targetName(id));
             if (problem.part)
                 blamed.insert(problem.part->kind);
         }
         if (!ids.isEmpty())
-            headline = headlineOf(stable);
+            headline = headlineOf(now);
     }
 
     auto outline() const { return std::tie(state, impact, headline, ids, blamed, activities); }
@@ -124,8 +123,8 @@ struct Recorder
             return;
         for (const IncidentChange &change : tracker.take(*state))
             incidents[change.incident.id] = change.incident;
-        for (const QJsonValue alert : ledger.take(state, tracker, {}, {}, state->at)) {
-            const AlertText text = textOfAlert(alert.toObject());
+        for (const Alert &alert : ledger.take(state, tracker, {}, {}, state->at)) {
+            const AlertText text = textOfAlert(toJson(alert));
             alerts.emplace_back(state->utc.time(), text.title + u'\n' + bodyOf(text));
         }
     }
@@ -185,10 +184,9 @@ void replayInto(std::vector<Told> &moments, const QString &name, Recorder *recor
         // Stories are costly, so under an unchanged outline they are read every two seconds.
         if (!moments.empty() && moments.back().outline() == told.outline() && moments.back().from.secsTo(told.from) < 2)
             continue;
-        const ClusterState &stable = stableOf(*replay.state());
-        const DiagnosisPtr diagnosis = diagnosisOf(stable);
+        const DiagnosisPtr diagnosis = diagnosisOf(*replay.state());
         for (const Problem &problem : diagnosis->problems)
-            told.add(storyOf(stable, problem));
+            told.add(storyOf(*replay.state(), problem));
         if (!moments.empty())
             moments.back().until = told.from;
         moments.push_back(std::move(told));

@@ -60,7 +60,7 @@ public:
         m_watch->start();
     }
 
-    const ClusterState &state() const { return stableOf(*m_watch->state()); }
+    const ClusterState &state() const { return *m_watch->state(); }
 
     Watch &watch() { return *m_watch; }
     ClusterStatePtr snapshot() const { return m_watch->state(); }

@@ -108,8 +108,9 @@ TEST_P(Alerts, WhatWasLeftOpenIsResolvedUnderItsId)
     files.copy(queue);
     showLastState();
     sent.clear();
-    ClusterState mended = stableOf(shown);
+    ClusterState mended = shown;
     mended.findings.clear();
+    mended.confirmed.reset();
     mended.diagnosis.reset();
     const auto well = std::ranges::find_if(
         mended.targets, [](const TargetStatePtr &each) { return each->facts.reachability.isLive(); });

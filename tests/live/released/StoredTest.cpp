@@ -15,7 +15,7 @@
 #include "history/transfer/HistoryExcerpt.h"
 #include "incidents/IncidentJson.h"
 #include "live/commands/Program.h"
-#include "notify/NotifySettings.h"
+#include "alerts/desktop/NotifySettings.h"
 #include "platform/SavedFile.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"

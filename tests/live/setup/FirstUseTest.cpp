@@ -52,7 +52,7 @@ protected:
     }
 
     bool isCluster() const { return GetParam() == u"mattermost"; }
-    ClusterStatePtr state() const { return stableOf(live.state(live.keys().at(0))); }
+    ClusterStatePtr state() const { return live.state(live.keys().at(0)); }
     std::string headline() const { return headlineOf(*state()).toStdString(); }
 
     bool await(Milliseconds longest, const std::function<bool()> &isDone)
@@ -66,7 +66,7 @@ protected:
 
     void awaitHealth()
     {
-        ASSERT_TRUE(await(3min, [this] { return !state()->isFirstSweep && state()->state == State::Ok; }))
+        ASSERT_TRUE(await(3min, [this] { return !state()->isFirstSweep && state()->confirmedState() == State::Ok; }))
             << headline();
         await(1min, [] { return false; });
     }
@@ -179,7 +179,7 @@ TEST_P(FirstUse, TheHeadlineNamesTheNodeThatIsDown)
 {
     EXPECT_EQ(state()->file->nodes.size(), isCluster() ? 3U : 1U);
     order(u"fault node-crash:node1"_s);
-    EXPECT_TRUE(await(1min, [this] { return state()->state == State::Critical; }));
+    EXPECT_TRUE(await(1min, [this] { return state()->confirmedState() == State::Critical; }));
     EXPECT_THAT(headline(), testing::HasSubstr("mm-node-1"));
 }
 
@@ -245,7 +245,7 @@ TEST_P(FirstUse, ALeakLeadsToItsPluginPastAnInnocentOne)
     ASSERT_NO_FATAL_FAILURE(expectInGuide(u"Disabling zoom released the goroutines."_s));
     for (const PluginState &plugin : state()->target(TargetId{0}).facts.plugins->value.plugins)
         EXPECT_EQ(plugin.state, plugin.id == u"zoom" ? 0 : 2) << qPrintable(plugin.id);
-    EXPECT_TRUE(await(10min, [this] { return state()->state == State::Ok; })) << headline();
+    EXPECT_TRUE(await(10min, [this] { return state()->confirmedState() == State::Ok; })) << headline();
 }
 
 TEST_P(FirstUse, TheNodesPageOffersToStartItOnceItIsDown)
@@ -266,7 +266,7 @@ TEST_P(FirstUseOfACluster, ANodeWithAnotherMailServerShowsWithinAMinute)
 {
     order(u"set node2 EmailSettings.SMTPServer other.example.com"_s);
     order(u"reload node2"_s);
-    EXPECT_TRUE(await(1min, [this] { return state()->state == State::Critical; }));
+    EXPECT_TRUE(await(1min, [this] { return state()->confirmedState() == State::Critical; }));
     EXPECT_THAT(headline(), testing::HasSubstr("mm-node-2"));
     window.showPage(u"compare"_s);
     expectInTable(u"other.example.com"_s);
@@ -275,7 +275,7 @@ TEST_P(FirstUseOfACluster, ANodeWithAnotherMailServerShowsWithinAMinute)
 TEST_P(FirstUseOfACluster, ANodeThatNoPeerListsIsNotHealthy)
 {
     order(u"fault gossip-split:node3"_s);
-    EXPECT_TRUE(await(2min, [this] { return state()->state == State::Critical; }));
+    EXPECT_TRUE(await(2min, [this] { return state()->confirmedState() == State::Critical; }));
     EXPECT_THAT(headline(), testing::HasSubstr("mm-node-3"));
 }
 

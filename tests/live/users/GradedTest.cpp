@@ -412,5 +412,22 @@ TEST(Graded, FaultsInARowOnOneServer)
     gradeSeeds(UsedSite::Small, u"6-9"_s, UsedSite::withAccessLog, Faults::Follow);
 }
 
+TEST(Graded, OverlappingFaultsStayApart)
+{
+    gradeSeeds(UsedSite::Small, u"2010"_s, UsedSite::withAccessLog);
+    gradeSeeds(UsedSite::Busy, u"1121"_s, UsedSite::withAccessLog);
+}
+
+TEST(Graded, NoAlarmComesAfterItsFaultHasEnded)
+{
+    gradeSeeds(UsedSite::Busy, u"1025"_s, UsedSite::withAccessLog);
+    gradeSeeds(UsedSite::Quiet, u"9001"_s, UsedSite::withCanary, Faults::Follow);
+}
+
+TEST(Graded, AWatchThatStartsWhileAllNodesHangDoesNotBlameTheProxy)
+{
+    gradeSeeds(UsedSite::Small, u"2024"_s, UsedSite::withAccessLog);
+}
+
 } // namespace
 } // namespace rollcall::test

@@ -284,7 +284,7 @@ TEST(OneIncident, GoesFromTheServiceToAWindowAndBack)
         EXPECT_TRUE(window.history.isWriter());
         site.restartWatch();
         site.run(14s);
-        EXPECT_EQ(stableOf(window.engine->watch().state())->state, State::Critical);
+        EXPECT_EQ(window.engine->watch().state()->confirmedState(), State::Critical);
     }
     site.run(30s);
     site.set(u"ldap-down"_s, false);

@@ -178,10 +178,10 @@ TEST(RecordedIncidents, NobodyIsBlamedForTheErrorsOfADatabaseOutage)
     bool sawOutage = false;
     while (replay.next().value()) {
         const ClusterState &state = *replay.state();
-        for (const ClusterState *each : {&state, &stableOf(state)}) {
-            sawOutage = sawOutage || std::ranges::count(each->findings, Code::ComponentFailed, &Finding::code) > 0;
+        for (const std::vector<Finding> *each : {&state.findings, &state.confirmedFindings()}) {
+            sawOutage = sawOutage || std::ranges::count(*each, Code::ComponentFailed, &Finding::code) > 0;
             ASSERT_TRUE(state.utc.time() < QTime(8, 32, 45) ||
-                        std::ranges::count(each->findings, Code::ErrorsAbovePeers, &Finding::code) == 0)
+                        std::ranges::count(*each, Code::ErrorsAbovePeers, &Finding::code) == 0)
                 << state.utc.time().toString().toStdString();
         }
     }

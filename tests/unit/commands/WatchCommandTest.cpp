@@ -3,6 +3,7 @@
 #include "commands/WatchCommand.h"
 
 #include "base/Utc.h"
+#include "health/Healthy.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -56,7 +57,7 @@ protected:
         }
         sortFindings(told);
         state.findings = told;
-        state.stable = std::make_shared<const ClusterState>(state);
+        state.confirmed = confirmedOf(state);
         state.findings.insert(state.findings.end(), seen.begin(), seen.end());
         sortFindings(state.findings);
 

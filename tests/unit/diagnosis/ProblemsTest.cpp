@@ -48,10 +48,10 @@ QString redNodes(int nodes, const std::function<bool(int, int)> &isCut)
         bench.list(from, members);
     }
     bench.told();
-    EXPECT_EQ(diagnosisOf(stableOf(*bench.lastTold))->problems.size(), 1U);
+    EXPECT_EQ(diagnosisOf(*bench.lastTold)->problems.size(), 1U);
     QStringList red;
     for (const TargetStatePtr &target : bench.lastTold->targets) {
-        EXPECT_EQ(target->state, stableOf(*bench.lastTold).target(target->id).state);
+        EXPECT_EQ(target->state, bench.lastTold->confirmedState(target->id));
         if (target->state != State::Ok)
             red << target->settings.name;
     }
@@ -161,7 +161,7 @@ TEST(Problems, ANodeWhosePortWasTakenNeverTurnsOk)
         bench.ping(3);
         bench.observe(2, u"ping"_s, bench.outcome(Outcome::Kind::Unexpected, 404));
         const QString told = bench.told();
-        EXPECT_GE(stableOf(*bench.lastTold).state, State::Warning) << told.toStdString();
+        EXPECT_GE(bench.lastTold->confirmedState(), State::Warning) << told.toStdString();
     }
     const LoggedFinding logged{Code::LogPortTaken, Severity::Critical,
                                Evidence{.said = {.logged = u"listen tcp :8065: bind: address already in use"_s},

@@ -5,7 +5,9 @@
 #include "base/Utc.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/Report.h"
-#include "diagnosis/Stabilizer.h"
+#include "diagnosis/FindingTracker.h"
+#include "diagnosis/SettledTargets.h"
+#include "diagnosis/VerdictDate.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/Evaluator.h"
 #include "health/StateBuilder.h"
@@ -252,20 +254,22 @@ public:
     {
         const auto seen = std::make_shared<ClusterState>(*state());
         seen->isFirstSweep = false;
-        stabilizer.observe(*seen, evaluation.areListsOpen);
-        while (!stabilizer.apply(*seen, [] { return true; })) {
-        } // in the smallest steps
-        stabilizer.date(*seen);
+        std::vector<Finding> findings = m_findings.take(*seen, evaluation.areListsOpen);
+        seen->diagnosis = std::make_shared<const Diagnosis>(diagnose(file, findings));
+        seen->confirmed = m_settled.confirm(*seen, std::move(findings), m_findings);
+        seen->changedAt = m_verdictDate.take(*seen);
         lastTold = seen;
         return verdictOf(*seen);
     }
 
     Evaluation evaluation;
-    Stabilizer stabilizer;
     ClusterStatePtr lastTold;
 
 private:
     std::unique_ptr<Evaluator> m_evaluator;
+    FindingTracker m_findings;
+    SettledTargets m_settled;
+    VerdictDate m_verdictDate;
     std::map<std::pair<int, QString>, ProbeInfoPtr> m_specs;
 };
 

@@ -144,7 +144,7 @@ TEST_F(PlannedWorkTest, TheVerdictFollowsANodeThroughItsUpgrade)
     bench.down(1, NetFailure::Refused);
     keepOthers();
     EXPECT_EQ(bench.told(), u"2 of 3 nodes are serving; app1 is stopped for the upgrade."_s);
-    EXPECT_TRUE(isOnlyPlanned(stableOf(*bench.lastTold)));
+    EXPECT_TRUE(isOnlyPlanned(*bench.lastTold));
     EXPECT_TRUE(isOnlyPlanned(*bench.lastTold, bench.lastTold->target(bench.id(1))));
     EXPECT_FALSE(isOnlyPlanned(*bench.lastTold, bench.lastTold->target(bench.id(2))));
 

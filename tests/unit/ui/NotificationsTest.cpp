@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/Notifications.h"
+#include "incidents/IncidentTracker.h"
 
 #include "WindowFixture.h"
 #include "ui/widgets/NotificationSettings.h"
@@ -39,13 +40,11 @@ TEST_F(NotificationsTest, WorksWithoutTrayAndWithoutBus)
     auto fixture = nodes(5);
     fixture.breakDown(2);
     const ClusterStatePtr state = fixture.state();
-    Incident incident;
-    incident.id = 1;
-    incident.targets = {u"app3"_s};
-    incident.openedAt = clock.utc();
-    notifications.clusterChanged(ClusterKey{3}, state, {{IncidentChange::Kind::Opened, incident}});
+    IncidentTracker incidents;
+    incidents.take(*state);
+    notifications.clusterChanged(ClusterKey{3}, state, &incidents);
     clock.advance(1h);
-    notifications.clusterChanged(ClusterKey{3}, state, {});
+    notifications.clusterChanged(ClusterKey{3}, state, &incidents);
     EXPECT_EQ(notifications.tray().worst(), State::Critical);
     EXPECT_EQ(notifications.tray().count(), 1);
     EXPECT_TRUE(notifications.tray().toolTip().startsWith(u"production: app3 is down"_s))

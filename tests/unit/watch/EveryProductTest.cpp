@@ -18,7 +18,7 @@ INSTANTIATE_TEST_SUITE_P(Each, EveryProduct, testing::ValuesIn(DemoCluster::prod
 TEST_P(EveryProduct, TellsOfItsFaultsAndIsClosedDuringOne)
 {
     WatchedDemo watched({.product = GetParam()}, true);
-    ASSERT_TRUE(watched.runUntil(2min, [&] { return watched.state().state == State::Ok; }));
+    ASSERT_TRUE(watched.runUntil(2min, [&] { return watched.state().confirmedState() == State::Ok; }));
     int told = 0;
     const QList<DemoCluster::Fault> faults = watched.demo.faults();
     for (qsizetype i = 0; i < faults.size(); i += 1 + faults.size() / MostFaults) {

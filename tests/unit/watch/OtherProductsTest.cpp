@@ -385,7 +385,7 @@ TEST_F(PortusSite, EachFaultLeadsToItsPart)
 TEST_F(PortusSite, IsNeverHealthyWhileItsHealthCheckHangs)
 {
     health(u"healthy"_s) = FakeHttp::hang();
-    m_onState = [this] { EXPECT_NE(stableOf(*m_watch->state()).state, State::Ok) << verdict(); };
+    m_onState = [this] { EXPECT_NE(m_watch->state()->confirmedState(), State::Ok) << verdict(); };
     make(site()).start();
     m_clock.advance(150s);
     EXPECT_THAT(problem(), HasSubstr("waits for the registry"));

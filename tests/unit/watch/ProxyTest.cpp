@@ -152,12 +152,12 @@ TEST_F(WatchProxyTest, TheProxyIsNotBlamedForAvoidingANodeThatFailedRightAfterTh
         m_replies.clear();
         bool isBlamed = false;
         m_onState = [&] {
-            const ClusterState &told = stableOf(*m_watch->state());
+            const ClusterState &told = *m_watch->state();
             if (has(Code::ProxyNodeNotReached))
                 m_replies[hostOf(1)] = failure;
             if (told.isFirstSweep) // there is no verdict yet
                 return;
-            isBlamed = isBlamed || std::ranges::any_of(told.findings, [](const Finding &finding) {
+            isBlamed = isBlamed || std::ranges::any_of(told.confirmedFindings(), [](const Finding &finding) {
                            return finding.code == Code::ProxyNodeNotReached;
                        });
         };
@@ -171,8 +171,8 @@ TEST_F(WatchProxyTest, TheProxyIsNotBlamedForAvoidingANodeThatFailedRightAfterTh
     m_replies.clear();
     make(file).start();
     m_clock.advance(file.interval + file.timeout + file.retryAfter);
-    ASSERT_EQ(stableOf(*m_watch->state()).findings.size(), 1U) << "the node stays well";
-    EXPECT_EQ(stableOf(*m_watch->state()).findings[0].code, Code::ProxyNodeNotReached);
+    ASSERT_EQ(m_watch->state()->confirmedFindings().size(), 1U) << "the node stays well";
+    EXPECT_EQ(m_watch->state()->confirmedFindings()[0].code, Code::ProxyNodeNotReached);
 }
 
 TEST_F(WatchProxyTest, ASlowProxyIsUsedAsFarAsItGotAndTheCheckEndsInTime)

@@ -94,9 +94,9 @@ TEST_F(WatchTest, ARefusalThatTurnsIntoAForeignPageIsNeverGreen)
         m_clock.advance(2min);
         m_replies[hostOf(1)] = FakeHttp::failure(NetFailure::Refused);
         m_clock.advance(25s + std::chrono::seconds(wait));
-        ASSERT_EQ(stableOf(*m_watch->state()).state, State::Critical);
+        ASSERT_EQ(m_watch->state()->confirmedState(), State::Critical);
         m_replies[hostOf(1)] = FakeHttp::answer(404, "<html>Not found</html>", "Content-Type: text/html\r\n");
-        m_onState = [this, wait] { EXPECT_NE(stableOf(*m_watch->state()).state, State::Ok) << wait; };
+        m_onState = [this, wait] { EXPECT_NE(m_watch->state()->confirmedState(), State::Ok) << wait; };
         m_clock.advance(2min);
     }
 }

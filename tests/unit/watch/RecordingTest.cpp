@@ -469,15 +469,13 @@ TEST_F(RecordingTest, WhatTheCanarySawIsReplayed)
     SnapshotBuilder keeper(file, Evaluator::Options{});
     const QDateTime startedAt = m_clock.utc();
     const auto publish = [&] {
-        keeper.evaluate(m_clock.now(), m_clock.utc(), true);
-        keeper.build([] { return false; });
         ClusterMoment moment;
         moment.file = file;
         moment.isFirstSweep = false;
         moment.at = m_clock.now();
         moment.startedAt = startedAt;
         moment.utc = m_clock.utc();
-        const ClusterStatePtr state = keeper.state(std::move(moment));
+        const ClusterStatePtr state = keeper.snapshot({moment, true});
         m_recorder->published(state);
         m_seen.append(outlineOf(*state));
     };

@@ -32,8 +32,8 @@ private:
 std::vector<std::pair<QString, std::vector<TargetId>>> findingsOf(const ClusterState &state)
 {
     std::vector<std::pair<QString, std::vector<TargetId>>> found;
-    for (const ClusterState *view : {&state, &stableOf(state)}) {
-        for (const Finding &finding : view->findings)
+    for (const std::vector<Finding> *findings : {&state.findings, &state.confirmedFindings()}) {
+        for (const Finding &finding : *findings)
             found.emplace_back(codeName(finding.code), finding.targets);
     }
     return found;

@@ -45,8 +45,8 @@ protected:
         m_recorded.remove(Status);
         m_recorded.remove(u"/api/v4/config"_s);
         m_onState = [this] {
-            const ClusterState &state = stableOf(*m_watch->state());
-            const QString said = state.state == State::Ok ? u"ok"_s : headlineOf(state, Wording());
+            const ClusterState &state = *m_watch->state();
+            const QString said = state.confirmedState() == State::Ok ? u"ok"_s : headlineOf(state, Wording());
             if (!state.isFirstSweep && !m_said.endsWith(said))
                 m_said.append(said);
         };
@@ -83,7 +83,7 @@ protected:
                                   m_status == 200 ? QJsonDocument(QJsonArray::fromStringList(page)).toJson() : "{}");
     }
     LogIndexPtr index() const { return indexOfTails({{u"app1"_s, u"log"_s, m_log.join(u'\n').toUtf8()}}, {}); }
-    std::vector<Problem> problems() const { return diagnosisOf(stableOf(*m_watch->state()))->problems; }
+    std::vector<Problem> problems() const { return diagnosisOf(*m_watch->state())->problems; }
     std::optional<Gap> gap() const { return coverageOf(*m_watch->state()).back().gap; }
 
     QStringList m_log, m_said;
@@ -232,7 +232,8 @@ TEST_F(StandingLog, AnOlderErrorIsNoPartOfALaterOutage)
         1min,
         R"("level":"error","msg":"Outgoing Webhook POST failed","caller":"app/webhook.go:126","error":"address forbidden")");
     pass(5min, R"("level":"error","msg":"Failed to roll up the figures","error":"the ledger is sealed")");
-    ClusterState state = stableOf(*m_watch->state());
+    ClusterState state = *m_watch->state();
+    state.findings = std::exchange(state.confirmed, {})->findings;
     state.findings.push_back({Code::ActivityFailing,
                               Severity::Critical,
                               {TargetId{0}},
@@ -447,8 +448,9 @@ TEST_F(StandingLog, WhatIsPlannedOrSeenFromOutsideIsNoSecondProblem)
     pass(1min, Locked);
     EXPECT_TRUE(m_pages.isEmpty());
     const auto faultsAfter = [&](std::vector<Finding> findings, std::vector<PlannedWork::Work> works) {
-        ClusterState state = stableOf(*m_watch->state());
+        ClusterState state = *m_watch->state();
         state.findings = std::move(findings);
+        state.confirmed.reset();
         state.plannedWork.works = std::move(works);
         LogExcuses excuses;
         excuses.take(state, {});

@@ -119,7 +119,7 @@ TEST(ValueTable, AWatchWaitsForTheHoldTime)
         bench.pingAll();
         bench.answer(1, u"config"_s, {config});
         bench.told();
-        return std::ranges::count(stableOf(*bench.lastTold).findings, Code::ConfigDebugLog, &Finding::code) > 0;
+        return std::ranges::count(bench.lastTold->confirmedFindings(), Code::ConfigDebugLog, &Finding::code) > 0;
     };
     EXPECT_FALSE(isTold(0));
     config.values = {{u"LogSettings.EnableFile"_s, u"true"_s}, {u"LogSettings.FileLevel"_s, u"debug"_s}};

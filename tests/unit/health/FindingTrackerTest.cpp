@@ -54,9 +54,9 @@ TEST_F(Told, ASingleFailureChangesNothing)
     EXPECT_EQ(bench.told(), Healthy);
 }
 
-TEST(Stabilizer, CorrectsEveryTargetAlthoughItIsInterrupted)
+TEST(FindingTracker, TilesShowWhatIsNotConfirmedYet)
 {
-    constexpr int Late = 40; // more than are corrected in one step
+    constexpr int Late = 40;
     Bench bench(100);
     bench.pingAll();
     const QString healthy = bench.told();
@@ -68,7 +68,7 @@ TEST(Stabilizer, CorrectsEveryTargetAlthoughItIsInterrupted)
     EXPECT_EQ(bench.told(), healthy);
     for (int node = 1; node <= Late; ++node) {
         EXPECT_EQ(bench.lastTold->target(bench.id(node)).state, State::Warning) << node;
-        EXPECT_EQ(stableOf(*bench.lastTold).target(bench.id(node)).state, State::Ok) << node;
+        EXPECT_EQ(bench.lastTold->confirmedState(bench.id(node)), State::Ok) << node;
     }
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "notify/Notice.h"
+#include "alerts/desktop/Notice.h"
 
 #include <QDBusConnection>
 #include <QHash>

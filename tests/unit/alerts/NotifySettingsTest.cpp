@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "notify/NotifySettings.h"
+#include "alerts/desktop/NotifySettings.h"
 
 #include "support/PrintTo.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "notify/StateCommand.h"
+#include "alerts/desktop/StateCommand.h"
 
 #include "base/ChildEnvironment.h"
 #include "diagnosis/Report.h"
@@ -51,8 +51,8 @@ void StateCommand::take(ClusterKey key, const ClusterStatePtr &state)
 {
     if (state->isFirstSweep || state->isPaused)
         return;
-    const State before = std::exchange(m_last.try_emplace(key, State::Ok).first->second, state->state);
-    if (before != state->state)
+    const State before = std::exchange(m_last.try_emplace(key, State::Ok).first->second, state->confirmedState());
+    if (before != state->confirmedState())
         run(key, state);
 }
 
@@ -66,7 +66,9 @@ void StateCommand::run(ClusterKey key, const ClusterStatePtr &state)
 {
     if (m_command.isEmpty())
         return;
-    m_waiting[key] = {state->file->name, QJsonDocument(toReport(*state)).toJson()};
+    QJsonObject report = toReport(*state);
+    report[u"state"] = stateName(state->confirmedState()); // the one that has changed
+    m_waiting[key] = {state->file->name, QJsonDocument(report).toJson()};
     startNext();
 }
 

@@ -11,7 +11,7 @@
 
 namespace rollcall {
 
-/// Additional text for a notice with a single cause. The cause itself is already in the title, as part of the verdict.
+/// The text of a notice below its title, which has the cause.
 /// Plain text in the person's language.
 class NoticeBody final
 {

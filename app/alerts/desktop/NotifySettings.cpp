@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "notify/NotifySettings.h"
+#include "alerts/desktop/NotifySettings.h"
 
 #include <QProcess>
 #include <QSettings>
@@ -40,7 +40,7 @@ NotifySettings NotifySettings::load(const QSettings &settings)
     quiet.isTotal = settings.value(QuietTotalKey, quiet.isTotal).toBool();
     bool isNumber = false;
     const std::chrono::minutes reminder(settings.value(ReminderKey).toInt(&isNumber));
-    if (isNumber && reminder.count() >= 0 && reminder <= Notifier::LongestReminder)
+    if (isNumber && reminder.count() >= 0 && reminder <= NoticeOptions::LongestReminder)
         result.notices.firstReminder = reminder;
     result.isCommandOn = settings.value(CommandOnKey, false).toBool();
     result.command = settings.value(CommandKey).toString();

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "notify/DesktopNotices.h"
+#include "alerts/desktop/DesktopNotices.h"
 
 #include <QDBusError>
 #include <QDBusMessage>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "notify/StateCommand.h"
+#include "alerts/desktop/StateCommand.h"
 
 #include "support/FakeClock.h"
 #include "support/PrintTo.h"

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "notify/Notifier.h"
+#include "alerts/desktop/QuietHours.h"
+#include "base/Clock.h"
 
 #include <QString>
 #include <QStringList>
@@ -11,10 +12,20 @@ class QSettings;
 
 namespace rollcall {
 
+struct NoticeOptions
+{
+    static constexpr Milliseconds LongestReminder = std::chrono::hours(24);
+
+    bool isOn = true;
+    QuietHours quiet = {};
+    /// Time until the first reminder. The interval doubles each time, up to one day. 0: no reminders.
+    Milliseconds firstReminder = std::chrono::minutes(30);
+};
+
 /// The user's settings for notifications, the state command and the tray.
 struct NotifySettings
 {
-    Notifier::Options notices = {};
+    NoticeOptions notices = {};
     bool isCommandOn = false;
     QString command;          ///< as typed: a program and its arguments, in double quotes if they contain spaces
     bool keepsInTray = false; ///< closing the window keeps the watch running, if there is a tray
