@@ -18,9 +18,9 @@ const QString TestGroup = u"test"_s;
 
 bool isSame(const ClusterState &first, const ClusterState &second)
 {
-    return first.file == second.file && first.confirmedState() == second.confirmedState() && first.isOffline == second.isOffline &&
-           first.isPaused == second.isPaused && first.isFirstSweep == second.isFirstSweep &&
-           first.confirmedFindings() == second.confirmedFindings();
+    return first.file == second.file && first.confirmedState() == second.confirmedState() &&
+           first.isOffline == second.isOffline && first.isPaused == second.isPaused &&
+           first.isFirstSweep == second.isFirstSweep && first.confirmedFindings() == second.confirmedFindings();
 }
 
 } // namespace

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/desktop/DesktopNotices.h"
 #include "alerts/desktop/DesktopChannel.h"
+#include "alerts/desktop/DesktopNotices.h"
 #include "alerts/desktop/NotifySettings.h"
 #include "alerts/desktop/StateCommand.h"
 #include "ui/Tray.h"
@@ -32,8 +32,8 @@ public:
     ~Notifications() override;
 
     void start();
-    /// Also call it when an incident has changed. `incidents` must live until the cluster is closed; without them, there
-    /// are no notices.
+    /// Also call it when an incident has changed. `incidents` must live until the cluster is closed; without them,
+    /// there are no notices.
     void clusterChanged(ClusterKey cluster, const ClusterStatePtr &state, IncidentTracker *incidents);
     void clusterClosed(ClusterKey cluster);
 

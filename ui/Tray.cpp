@@ -100,7 +100,8 @@ int Tray::count() const
         return 0;
     int result = 0;
     for (const auto &[key, cluster] : m_clusters)
-        result += static_cast<int>(std::ranges::count(confirmedOf(*cluster.state)->targets, state, &Confirmed::Target::state));
+        result += static_cast<int>(
+            std::ranges::count(confirmedOf(*cluster.state)->targets, state, &Confirmed::Target::state));
     return result;
 }
 
@@ -109,7 +110,8 @@ QString Tray::toolTip() const
     constexpr qsizetype MostLines = 5;
     std::vector<std::pair<State, QString>> lines;
     for (const auto &[key, cluster] : m_clusters)
-        lines.emplace_back(cluster.state->confirmedState(), tr("%1: %2").arg(cluster.state->file->name, cluster.verdict));
+        lines.emplace_back(cluster.state->confirmedState(),
+                           tr("%1: %2").arg(cluster.state->file->name, cluster.verdict));
     std::stable_sort(lines.begin(), lines.end(),
                      [](const auto &first, const auto &second) { return first.first > second.first; });
     QStringList text;

@@ -51,9 +51,9 @@ bool beginsToComeAndGo(const Incident &said, const Incident &incident)
 bool isWorthTelling(const Incident &incident, const QDateTime &now)
 {
     // Checks that stay off until somebody agrees or corrects a setting. Nobody would notice that on a recorder.
-    const bool awaitsPerson =
-        incident.severity == Severity::Unknown &&
-        (incident.code == Code::SecretUntrusted || (incident.code == Code::SelfPath && incident.evidence->answer.isUnsent));
+    const bool awaitsPerson = incident.severity == Severity::Unknown &&
+                              (incident.code == Code::SecretUntrusted ||
+                               (incident.code == Code::SelfPath && incident.evidence->answer.isUnsent));
     const bool isBad = incident.severity >= Severity::Warning || incident.code == Code::SelfOffline || awaitsPerson;
     const bool isSilenced = incident.isInMaintenance || incident.isAcknowledged(now);
     return isBad && incident.isRoot() && !isSilenced;
@@ -129,8 +129,9 @@ void AlertLedger::handBack(const OtherSender &recorder)
     }
 }
 
-std::vector<Alert> AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-                             const QJsonObject &step, TimePoint now, const OtherSender &recorder)
+std::vector<Alert> AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &incidents,
+                                     const AlertSilences &silences, const QJsonObject &step, TimePoint now,
+                                     const OtherSender &recorder)
 {
     if (state->isPaused || state->isFirstSweep || (!incidents.hasLooked() && !state->isOffline))
         return {};

@@ -42,7 +42,7 @@ public:
 
     /// Returns the alerts that are due. Call it every second or so. `step`: see waitingStepOf().
     std::vector<Alert> take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
-                    const QJsonObject &step, TimePoint now, const OtherSender &recorder = {});
+                            const QJsonObject &step, TimePoint now, const OtherSender &recorder = {});
 
 private:
     struct Told
@@ -72,7 +72,7 @@ private:
     std::list<Told> m_told;
     std::map<QString, TimePoint> m_settledAt;    ///< by the incident's key
     std::map<QString, TimePoint> m_awaitedSince; ///< what the recorder has yet to tell
-    QJsonObject m_step; ///< the waiting step that was told
+    QJsonObject m_step;                          ///< the waiting step that was told
     std::vector<Alert> m_due;
     bool m_hasChanged = false;
 };

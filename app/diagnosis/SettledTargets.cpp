@@ -20,7 +20,8 @@ bool lacksProofOfHealth(const ClusterState &state, const TargetState &target)
     if (target.state == State::Ok)
         return false;
     // If a finding is why it is unknown, that is not certain yet.
-    if (target.state == State::Unknown && !std::ranges::contains(target.findings, Severity::Unknown, &Finding::severity))
+    if (target.state == State::Unknown &&
+        !std::ranges::contains(target.findings, Severity::Unknown, &Finding::severity))
         return true;
     const bool isLongSilent = !hasGoodAnswer(target) && !isUrlWell(target.facts) && isOutdated(state, target);
     return isLongSilent || awaitsSlowHealth(target.settings, target.facts);

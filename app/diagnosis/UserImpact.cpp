@@ -510,7 +510,8 @@ UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const
     const auto lossesIn = [](const std::vector<Finding> &all) {
         return std::ranges::count(all, Code::ActivityFailing, &Finding::code);
     };
-    if (lossesIn(own) < lossesIn(state.confirmedFindings())) // the sum of all requests includes those of another problem
+    if (lossesIn(own) <
+        lossesIn(state.confirmedFindings())) // the sum of all requests includes those of another problem
         std::erase_if(own, [](const Finding &each) { return each.code == Code::ErrorsHigh; });
     const ImpactJudge judge(state, own, wording);
     UserImpact impact = judge.judge();

@@ -32,7 +32,7 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
 
 /// From the access log, the nodes' counters, the canary and our requests through the proxy. None needs evidence.
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording = {});
-/// The same for one problem of its stable state alone.
+/// The same for one of its problems alone.
 UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const Wording &wording = {});
 /// Like activitiesOf(), but while the whole service is away, those that all users need fail without any attempt,
 /// and no other is known to work.

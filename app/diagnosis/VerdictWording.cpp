@@ -240,8 +240,8 @@ void Verdict::sayOmitted(std::size_t problems)
 void Verdict::sayWork()
 {
     const WorkWords &words = wordsFor(m_state.plannedWork);
-    const bool hasStalled =
-        std::ranges::any_of(m_confirmed->findings, [](const Finding &finding) { return finding.evidence->work.isStalled; });
+    const bool hasStalled = std::ranges::any_of(
+        m_confirmed->findings, [](const Finding &finding) { return finding.evidence->work.isStalled; });
     if (hasStalled)
         m_clauses.append(m_phrases.text(words.stalled));
     const auto sayOf = [this](std::vector<TargetId> nodes, const Text &text) {
@@ -389,8 +389,8 @@ std::vector<TargetId> Verdict::rest() const
 {
     std::vector<TargetId> nodes;
     for (const TargetStatePtr &target : m_state.targets) {
-        if (target->settings.isNode() && m_state.confirmedState(target->id) == State::Ok && !m_named.contains(target->id) &&
-            !m_described.contains(target->id))
+        if (target->settings.isNode() && m_state.confirmedState(target->id) == State::Ok &&
+            !m_named.contains(target->id) && !m_described.contains(target->id))
             nodes.push_back(target->id);
     }
     return nodes;

@@ -7,7 +7,7 @@
 namespace rollcall {
 
 /// The cluster's state in one sentence that can be read out on the phone: the problems, then the other nodes. Speaks of
-/// the stable state, if there is one.
+/// what is confirmed.
 QString verdictOf(const ClusterState &state, const Wording &wording = {});
 
 } // namespace rollcall

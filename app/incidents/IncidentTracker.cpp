@@ -20,7 +20,8 @@ using ChangeKind = IncidentChange::Kind;
 bool hasLasted(const ClusterState &state, Code code, const QDateTime &since)
 {
     static const bool off = qEnvironmentVariableIsSet("NOLAST");
-    if (off) return true;
+    if (off)
+        return true;
     const Hold hold = entryOf(code).hold;
     return hold == Hold::None || Milliseconds(since.msecsTo(state.utc)) >=
                                      state.file->retryAfter + (hold == Hold::Cause ? 2 : 0) * state.file->interval;

@@ -29,7 +29,7 @@ QString exactLength(qint64 seconds, const Wording &wording);
 
 /// Without `json`.
 AccountRow accountRowOf(const IncidentCase &of, const Wording &wording = {});
-/// `present`: the stable state of the watch, if one runs. It gives an open incident its checks and advice.
+/// `present`: the state of the watch, if one runs. It gives an open incident its checks and advice.
 Account accountOf(const IncidentCase &of, const Wording &wording = {}, const ClusterState *present = nullptr);
 
 /// What incidents and procedures have in common. The row must be English.

@@ -72,7 +72,7 @@ private:
     SettledTargets m_settled;
     ProblemTracker m_problems;
     VerdictDate m_verdictDate;
-    bool m_waits; ///< false with `--no-retry`: one attempt suffices
+    bool m_waits;                        ///< false with `--no-retry`: one attempt suffices
     std::optional<qint64> m_evaluatedIn; ///< the period of the last evaluation
     std::vector<const TargetFacts *> m_facts;
     std::vector<TargetStatePtr> m_states;

@@ -106,8 +106,7 @@ void NodeProblemsCard::setTarget(ClusterKey cluster, const ClusterStatePtr &stat
         ProblemSheet &sheet = m_rows[i].sheet;
         const QString shown = isListed ? grid.rows[i].cells.front().text : QString();
         if (problems[i])
-            sheet = ProblemSheet::of(*state, *problems[i],
-                                     {.isLive = !m_clusters.isRecorded(), .shown = {shown}});
+            sheet = ProblemSheet::of(*state, *problems[i], {.isLive = !m_clusters.isRecorded(), .shown = {shown}});
         else
             sheet.steps = words::wording().advice(*state->file, *m_rows[i].findings.front());
         std::erase_if(sheet.links, [](const CardLine &line) { return line.link.page == u"node"; });

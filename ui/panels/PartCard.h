@@ -20,7 +20,7 @@ public:
 
 Q_SIGNALS:
     void closed();
-    /// `index` is that in the stable state's diagnosis.
+    /// `index` is that in the state's diagnosis.
     void problemWanted(int index);
 
 private:

@@ -43,10 +43,12 @@ void ClusterMarks::refresh(int width)
         if (button.isHidden() || m_keys.size() < 2)
             continue;
         const ClusterStatePtr state = m_clusters.state(m_keys[i]);
-        const QString text = tr("%1: %2").arg(Wording::plain(state->file->name, 60), words::stateWord(state->confirmedState()));
+        const QString text =
+            tr("%1: %2").arg(Wording::plain(state->file->name, 60), words::stateWord(state->confirmedState()));
         button.setFixedSize(size, size);
         button.setIconSize({m_theme.unit(2), m_theme.unit(2)});
-        button.setIcon(markPixmap(toneOf(state->confirmedState()), m_theme.colours(), m_theme.unit(2), devicePixelRatioF()));
+        button.setIcon(
+            markPixmap(toneOf(state->confirmedState()), m_theme.colours(), m_theme.unit(2), devicePixelRatioF()));
         button.setAccessibleName(text);
         button.setToolTip(Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal));
     }

@@ -147,9 +147,10 @@ void DesktopChannel::resolve(const Alert &alert, std::vector<Notice> &due)
         return;
     if (ended.mapped().isHeld || !passes(Notice::Urgency::Low)) {
         m_sink.withdraw(ended.key());
-        m_endedInQuiet << (incident.obstacle.isEmpty() ? sentenceOf(incident)
-                                                       : tr("%1: no longer checked, so this may not be over")
-                                                             .arg(asHeadline(sentenceOf(incident))));
+        m_endedInQuiet
+            << (incident.obstacle.isEmpty()
+                    ? sentenceOf(incident)
+                    : tr("%1: no longer checked, so this may not be over").arg(asHeadline(sentenceOf(incident))));
         return;
     }
     const QString who = Wording::plain(m_state->file->name);

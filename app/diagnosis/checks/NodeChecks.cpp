@@ -22,7 +22,8 @@ std::optional<Finding> firstLoggedCause(const Examination &exam)
         for (const Finding &finding : *findings) {
             std::optional<Finding> logged = loggedCause(*exam.state.file, *finding.evidence);
             // Failed requests may have a second cause in another part, whose lines say nothing of this one.
-            const PartKind *part = logged && findings == &exam.problem.effects ? PartSubject::of(*logged).type : nullptr;
+            const PartKind *part =
+                logged && findings == &exam.problem.effects ? PartSubject::of(*logged).type : nullptr;
             const bool isOfOtherPart = part && exam.problem.part && part->kind != exam.problem.part->kind;
             if (logged && !isOfOtherPart)
                 return logged;

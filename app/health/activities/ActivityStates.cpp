@@ -154,8 +154,8 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
         if (holds && state.targets[i]->settings.isProxy == state.file->hasProxy())
             workedAt = std::max(workedAt, std::optional(seen->second.at));
     }
-    if (hasPassed && !hasFailed && activity.lack != ActivityLack::Successes && state.confirmedState() != State::Critical &&
-        !state.isOffline && !state.isPaused)
+    if (hasPassed && !hasFailed && activity.lack != ActivityLack::Successes &&
+        state.confirmedState() != State::Critical && !state.isOffline && !state.isPaused)
         activity.level = ActivityLevel::Ok;
     const auto utcOf = [&](std::optional<TimePoint> at) {
         return at ? state.utc.addMSecs((*at - state.at) / 1ms) : QDateTime();

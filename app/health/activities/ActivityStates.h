@@ -29,7 +29,7 @@ struct ActivityState
     QStringList witnesses;     ///< that would show its failure, as the report names them
 };
 
-/// Those of the cluster's products, in the order of their profiles. Judged by the stable state.
+/// Those of the cluster's products, in the order of their profiles. Judged by the confirmed findings.
 std::vector<ActivityState> activitiesOf(const ClusterState &state);
 /// The result of the canary's last attempt at it on this node; null if there was none. `hasWorked` is set with it.
 const Outcome *canaryAttemptAt(const Activity &activity, const TargetFacts &facts, bool &hasWorked);

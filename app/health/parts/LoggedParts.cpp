@@ -27,8 +27,8 @@ QList<const PartKind *> partsAccountedForBy(const Finding &seen)
     const bool failsRequests = failing && isCritical && !failing->isOptional;
     QList<const PartKind *> parts(isOfRequests || failsRequests ? 1 : 0, nullptr);
     for (const PartKind &part : partKinds()) {
-        const bool followsIt =
-            failing && (failing->kind == part.kind || (failsRequests && !part.isOptional && part.needs.contains(failing->id)));
+        const bool followsIt = failing && (failing->kind == part.kind ||
+                                           (failsRequests && !part.isOptional && part.needs.contains(failing->id)));
         if (followsIt || (isOfRequests && !part.isOptional) ||
             (isOfActivity(seen.code) && !part.isBackground && isSuspectOf(seen, part)))
             parts.append(&part);

@@ -25,7 +25,7 @@ struct PartState
 /// Those that were read last from any node; null if none were.
 const ConfigFact *settingsOf(const ClusterState &state);
 
-/// In the order of the board. Pass the stable state.
+/// In the order of the board. Judged by the confirmed findings.
 std::vector<PartState> partsOf(const ClusterState &state);
 QJsonArray toJson(const std::vector<PartState> &parts);
 

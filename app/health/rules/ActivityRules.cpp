@@ -358,7 +358,8 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
         }
         findings.add(isMost && activity.isEssential ? Severity::Critical : Severity::Warning, symptom.code,
                      symptom.targets, symptom.evidence);
-        const bool isSingle = symptom.evidence->users.isByCanary && *symptom.evidence->figures.attempts < input.attempts;
+        const bool isSingle =
+            symptom.evidence->users.isByCanary && *symptom.evidence->figures.attempts < input.attempts;
         if (isSingle || symptom.certainty == Finding::Certainty::Tentative)
             findings.proposed.back().finding.certainty = Finding::Certainty::Tentative;
     }

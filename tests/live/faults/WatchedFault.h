@@ -62,7 +62,9 @@ inline void expectOneProblemEach(int nodes, const std::vector<const FaultRow *> 
     using namespace std::chrono_literals;
     SCOPED_TRACE(QString(faults.front()->name + u' ' + faults.back()->name).toStdString());
     WatchedDemo watched(nodes, faults.front()->areas == Canary);
-    const auto isWell = [&] { return watched.state().confirmedState() == State::Ok && problemsOf(watched.state()).isEmpty(); };
+    const auto isWell = [&] {
+        return watched.state().confirmedState() == State::Ok && problemsOf(watched.state()).isEmpty();
+    };
     ASSERT_TRUE(watched.runUntil(2min, isWell));
     ASSERT_FALSE(watched.runUntil(5s, std::not_fn(isWell)));
     QStringList expected;

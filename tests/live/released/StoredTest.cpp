@@ -4,6 +4,7 @@
 #include "Shape.h"
 #include "StoredFixture.h"
 
+#include "alerts/desktop/NotifySettings.h"
 #include "base/Utc.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "cluster/ExtraSettings.h"
@@ -15,7 +16,6 @@
 #include "history/transfer/HistoryExcerpt.h"
 #include "incidents/IncidentJson.h"
 #include "live/commands/Program.h"
-#include "alerts/desktop/NotifySettings.h"
 #include "platform/SavedFile.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"

@@ -4,8 +4,8 @@
 
 #include "base/Utc.h"
 #include "diagnosis/Diagnosis.h"
-#include "diagnosis/Report.h"
 #include "diagnosis/FindingTracker.h"
+#include "diagnosis/Report.h"
 #include "diagnosis/SettledTargets.h"
 #include "diagnosis/VerdictDate.h"
 #include "diagnosis/VerdictWording.h"

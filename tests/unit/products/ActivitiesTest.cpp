@@ -38,8 +38,7 @@ protected:
             bench.pingAll();
             read(turn % 3 + 1, loads);
             bench.told();
-            if (!diagnosisOf(*bench.lastTold)->problems.empty() &&
-                !said.endsWith(headlineOf(*bench.lastTold)))
+            if (!diagnosisOf(*bench.lastTold)->problems.empty() && !said.endsWith(headlineOf(*bench.lastTold)))
                 said << headlineOf(*bench.lastTold);
         }
     }
