@@ -82,10 +82,12 @@ std::vector<TargetId> targetsNamed(const ClusterFile &file, const QStringList &n
 
 std::vector<TargetId> blamedFor(const ClusterFile &file, const Finding &cause)
 {
-    if (familyOf(cause.code) == Family::Computer || cause.code == Code::ClusterOverloaded ||
-        cause.evidence->answer.isFromNodes ||
-        (cause.evidence->answer.areOthersUntried && !PartSubject::of(cause).type) ||
-        (isOfActivity(cause.code) && cause.evidence->isShared == true && !PartSubject::of(cause).type))
+    const Evidence &evidence = *cause.evidence;
+    const bool isOfNoTarget = familyOf(cause.code) == Family::Computer || cause.code == Code::ClusterOverloaded ||
+                              evidence.answer.isFromNodes;
+    const bool mayBeEverywhere =
+        evidence.answer.areOthersUntried || (isOfActivity(cause.code) && evidence.isShared == true);
+    if (isOfNoTarget || (mayBeEverywhere && !PartSubject::of(cause).type))
         return {};
     if (cause.code != Code::ClusterSplit)
         return cause.targets;

@@ -30,8 +30,10 @@ bool hasSameReason(const Finding &one, const Finding &other)
 {
     const QString ours = *one.evidence->said.innermost;
     const QString theirs = *other.evidence->said.innermost;
-    return one.evidence->logged.known && one.evidence->logged.known == other.evidence->logged.known &&
-           !ours.isEmpty() && !theirs.isEmpty() && (ours.endsWith(theirs) || theirs.endsWith(ours));
+    const bool isSameKind = one.evidence->logged.known && one.evidence->logged.known == other.evidence->logged.known;
+    const bool haveWords = !ours.isEmpty() && !theirs.isEmpty();
+    const bool endAlike = ours.endsWith(theirs) || theirs.endsWith(ours);
+    return isSameKind && haveWords && endAlike;
 }
 
 Milliseconds timeToNotice(const ClusterFile &file, Code code)
@@ -47,8 +49,8 @@ bool mayExplain(Code cause, Code effect)
     const Entry &entry = entryOf(effect);
     if (deeper.rank >= entry.rank || (familyOf(cause) == Family::Logs && familyOf(effect) != Family::Logs))
         return false;
-    return deeper.rank == Rank::Computer || entry.needs.testAnyFlags(deeper.breaks) ||
-           (takesNodeAway(cause) && !entry.isAlwaysNews);
+    const bool lacksNode = takesNodeAway(cause) && !entry.isAlwaysNews;
+    return deeper.rank == Rank::Computer || entry.needs.testAnyFlags(deeper.breaks) || lacksNode;
 }
 
 Causes::Causes(const ClusterFile &file, const std::vector<Finding> &findings) : m_file(file)
@@ -98,8 +100,9 @@ const Finding *Causes::causeOf(const Finding &effect, Severity atLeast) const
         return std::pair(isOfUsers && (rank > Rank::Component || cameLater), rank);
     };
     const auto consider = [&](const Finding *cause) {
-        if (cause != &effect && cause->severity >= atLeast && (!deepest || placeOf(*cause) < placeOf(*deepest)) &&
-            explanationOf({m_file, *this, *cause, effect}))
+        const bool isEligible = cause != &effect && cause->severity >= atLeast;
+        const bool isDeeper = isEligible && (!deepest || placeOf(*cause) < placeOf(*deepest));
+        if (isDeeper && explanationOf({m_file, *this, *cause, effect}))
             deepest = cause;
     };
     const auto considerThoseOf = [&](TargetId id) {

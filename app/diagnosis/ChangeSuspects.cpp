@@ -51,8 +51,9 @@ struct ChangeSuspects::Onset
         using enum ChangeReach::Fit;
         // Another probe may show a change a round later than its effect.
         const qint64 earliest = suspect.notBefore > 0 ? suspect.notBefore : suspect.at - 3 * round / 2;
-        if (earliest > began || suspect.at > began + 5 * MinuteMs ||
-            (suspect.replacedAt > 0 && suspect.replacedAt < began - 2 * round))
+        const bool cameLater = earliest > began || suspect.at > began + 5 * MinuteMs;
+        const bool wasUndoneBefore = suspect.replacedAt > 0 && suspect.replacedAt < began - 2 * round;
+        if (cameLater || wasUndoneBefore)
             return false;
         const qint64 age = began - suspect.lastAt;
         if (fit == Named)
@@ -154,7 +155,8 @@ CopyOnWrite<SuspectedChange> ChangeSuspects::blame(const ClusterState &state, co
             each.replacedAt > 0 && (onset.failedAt > each.replacedAt + 4 * onset.round ||
                                     onset.began > each.replacedAt + (isKept ? onset.round : -onset.round));
         const auto isTimely = [&](ChangeReach::Fit fit) { return isKept || onset.follows(each, fit); };
-        if (each.isCure || isRefuted || (!isTimely(ChangeReach::Fit::Named) && !isTimely(ChangeReach::Fit::Narrow)))
+        const bool mayBeInTime = isTimely(ChangeReach::Fit::Named) || isTimely(ChangeReach::Fit::Narrow);
+        if (each.isCure || isRefuted || !mayBeInTime)
             continue;
         if (!reach)
             reach.emplace(state, problem);

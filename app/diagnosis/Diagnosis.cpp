@@ -105,8 +105,8 @@ bool belongsTo(const Finding &finding, const Problem &problem)
 {
     const Finding &cause = problem.cause();
     const std::optional<Code> ours = finding.evidence->loggedCode(), theirs = cause.evidence->loggedCode();
-    return (!ours || !theirs || ours == theirs) && isOver(finding) == isOver(cause) &&
-           isStarved(finding) == isStarved(cause);
+    const bool doLogsDiffer = ours && theirs && ours != theirs;
+    return !doLogsDiffer && isOver(finding) == isOver(cause) && isStarved(finding) == isStarved(cause);
 }
 
 void addRoot(Problem &problem, const Finding &root)
@@ -130,8 +130,9 @@ void complete(const ClusterFile &file, Problem &problem)
     for (const auto *findings : {&problem.roots, &problem.effects}) {
         for (const Finding &finding : *findings) {
             problem.severity = std::max(problem.severity, finding.severity);
-            if (finding.since.isValid() && (!problem.since.isValid() || finding.since < problem.since) &&
-                isOver(finding) == isOver(cause))
+            const bool isEarlier =
+                finding.since.isValid() && (!problem.since.isValid() || finding.since < problem.since);
+            if (isEarlier && isOver(finding) == isOver(cause))
                 problem.since = finding.since;
             if (isOneLink && isAccusation(finding))
                 problem.blamed.push_back(finding.targets.front());
@@ -157,9 +158,9 @@ Diagnosis worstFirst(Diagnosis unsorted)
     std::iota(order.begin(), order.end(), 0);
     std::ranges::stable_sort(order, {}, [&unsorted](std::size_t index) {
         const Problem &problem = unsorted.problems[index];
-        const bool isFelt = problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing) ||
-                            (!problem.witnesses.empty() && !problem.part->isBackground &&
-                             familyOf(problem.cause().code) != Family::Logs);
+        const bool isOfUsedPart =
+            !problem.witnesses.empty() && !problem.part->isBackground && familyOf(problem.cause().code) != Family::Logs;
+        const bool isFelt = problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing) || isOfUsedPart;
         // Of the ways in which nodes disagree, the one that concerns most of them hurts most.
         const Rank rank = entryOf(problem.cause().code).rank;
         const bool isDisagreement = rank >= Rank::Version && rank <= Rank::Split;

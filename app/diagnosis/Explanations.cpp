@@ -52,6 +52,11 @@ bool shareTarget(const Pairing &p)
     return overlap(p.cause.targets, p.effect.targets);
 }
 
+bool isOfNodes(const ClusterFile &file, const Finding &finding)
+{
+    return !finding.targets.empty() && file.isNode(finding.targets.front());
+}
+
 bool overlapInTime(const Pairing &p)
 {
     return p.effect.until.secsTo(p.cause.since) <= SameTime && p.cause.until.secsTo(p.effect.since) <= SameTime;
@@ -71,12 +76,14 @@ bool beganInTime(const Pairing &p)
     if (isOf<Family::Logs>(effect) && !isOf<Family::Logs>(cause))
         return !isOver(effect) || takesNodeAway(cause.code);
     // These are stages of one fault, in whatever order they were noticed.
-    const bool isStage = (familyOf(cause.code) == familyOf(effect.code) && !isOf<Family::Consistency>(cause)) ||
-                         (isOfLinks(cause.code) && isOfLinks(effect.code)) ||
-                         (PartSubject::of(effect).failing() && isOf<Family::Jobs>(effect));
-    return isStage || entryOf(cause.code).rank == Rank::Computer ||
-           (takesNodeAway(cause.code) && entryOf(effect.code).scope == Scope::Node) ||
-           effect.since.msecsTo(cause.since) <= timeToNotice(file, cause.code).count();
+    const bool areOfOneFamily = familyOf(cause.code) == familyOf(effect.code) && !isOf<Family::Consistency>(cause);
+    const bool areOfLinks = isOfLinks(cause.code) && isOfLinks(effect.code);
+    const bool isJobOfPart = isOf<Family::Jobs>(effect) && PartSubject::of(effect).failing();
+    if (areOfOneFamily || areOfLinks || isJobOfPart)
+        return true;
+    const bool hidesOlderFaults = entryOf(cause.code).rank == Rank::Computer ||
+                                  (takesNodeAway(cause.code) && entryOf(effect.code).scope == Scope::Node);
+    return hidesOlderFaults || effect.since.msecsTo(cause.since) <= timeToNotice(file, cause.code).count();
 }
 
 /// Whether it only counts requests that failed, without a reason.
@@ -85,33 +92,38 @@ bool countsRequests(const Finding &finding)
     const Evidence &evidence = *finding.evidence;
     const bool saysWhat =
         evidence.logged.known || evidence.logged.job || !logFeature(*evidence.logged.feature).text.isEmpty();
-    return is<Code::ActivityFailing>(finding) ||
-           (is<Code::LogRepeatedError>(finding) && *evidence.answer.status >= 500 && !saysWhat);
+    const bool isBareStatus = is<Code::LogRepeatedError>(finding) && *evidence.answer.status >= 500 && !saysWhat;
+    return is<Code::ActivityFailing>(finding) || isBareStatus;
 }
 
 bool waitsForDatabase(const Finding &finding)
 {
     const KnownCause *known = knownCause(*finding.evidence->logged.known);
-    return is<Code::LogDatabaseUnreachable>(finding) || (known && known->code == Code::LogDatabaseUnreachable) ||
+    const bool isKnownAsSuch = known && known->code == Code::LogDatabaseUnreachable;
+    return is<Code::LogDatabaseUnreachable>(finding) || isKnownAsSuch ||
            finding.evidence->logged.reasonCode == Code::LogDatabaseUnreachable;
 }
 
 bool keepsUsersWaiting(const Finding &finding)
 {
-    return is<Code::DatabaseBlocked>(finding) ||
-           (is<Code::LogDatabaseTimeout>(finding) && !isOver(finding) && finding.evidence->answer.status) ||
-           (isOfActivity(finding.code) && finding.evidence->loggedCode() == Code::LogDatabaseTimeout);
+    const bool doRequestsTimeOut =
+        is<Code::LogDatabaseTimeout>(finding) && !isOver(finding) && finding.evidence->answer.status;
+    const bool doesActivityTimeOut =
+        isOfActivity(finding.code) && finding.evidence->loggedCode() == Code::LogDatabaseTimeout;
+    return is<Code::DatabaseBlocked>(finding) || doRequestsTimeOut || doesActivityTimeOut;
 }
 
 /// A container explains that requests get no answer, or that its clients cannot connect, if they began with it.
 bool followsFromContainer(const Pairing &p)
 {
     const qint64 delay = p.cause.since.secsTo(p.effect.since);
-    if (!p.cause.since.isValid() || isOver(p.effect) || delay < -SameTime || delay > FirstAttempt)
+    const bool beganWithIt = p.cause.since.isValid() && delay >= -SameTime && delay <= FirstAttempt;
+    if (!beganWithIt || isOver(p.effect))
         return false;
     if (countsRequests(p.effect))
         return isOfSilentNode(p.effect.evidence->users.proxyStatus.valueOr(*p.effect.evidence->answer.status));
-    return p.cause.severity == Severity::Critical && !shareTarget(p) && waitsForDatabase(p.effect) && delay <= SameTime;
+    const bool isClient = !shareTarget(p) && waitsForDatabase(p.effect);
+    return p.cause.severity == Severity::Critical && isClient && delay <= SameTime;
 }
 
 /// The name of a container resolves, and its port answers, only while it runs.
@@ -137,16 +149,17 @@ bool isListedByProxySetting(const Pairing &p)
     if (p.effect.evidence->users.proxyStatus == 413)
         return p.cause.evidence->proxy.rule == "nginx.body_size"_L1;
     const Stated<QString> &node = p.cause.evidence->subject.instance;
-    return std::ranges::contains(*p.cause.evidence->proxy.explains, p.effect.code) &&
-           (shareTarget(p) || isOfActivity(p.effect.code)) &&
-           (p.effect.targets.size() == 1 || !node || overlap(p.effect.targets, targetsNamed(p.file, {*node})));
+    const bool isAtProxy = shareTarget(p) || isOfActivity(p.effect.code);
+    const bool fitsNode =
+        p.effect.targets.size() == 1 || !node || overlap(p.effect.targets, targetsNamed(p.file, {*node}));
+    return std::ranges::contains(*p.cause.evidence->proxy.explains, p.effect.code) && isAtProxy && fitsNode;
 }
 
 bool isAccountedForByTopic(const Pairing &p)
 {
     const Evidence::Logged &logged = p.effect.evidence->logged;
-    return (logged.isStanding || (logged.program == "nginx"_L1 && !isOver(p.effect))) &&
-           topicsAccountedForBy(p.cause).contains(logTopicOf(p.effect.code, *p.effect.evidence));
+    const bool lasts = logged.isStanding || (logged.program == "nginx"_L1 && !isOver(p.effect));
+    return lasts && topicsAccountedForBy(p.cause).contains(logTopicOf(p.effect.code, *p.effect.evidence));
 }
 
 bool lastsOnSameTarget(const Pairing &p)
@@ -158,19 +171,18 @@ bool lastsOnSameTarget(const Pairing &p)
 bool missesLostService(const Pairing &p)
 {
     const auto &[file, all, cause, effect] = p;
-    if (cause.targets.empty() || !file.isNode(cause.targets.front()) || shareTarget(p))
+    if (!isOfNodes(file, cause) || !isOfNodes(file, effect) || shareTarget(p))
         return false;
     const NodeRole *role = &nodeRole(file, file.nodes[cause.targets.front().index()]);
     // Its listener may always have been closed to this computer.
-    if (role->servesUsers || effect.targets.empty() || !file.isNode(effect.targets.front()) ||
-        cause.since.msecsTo(effect.since) > timeToNotice(file, effect.code).count())
+    if (role->servesUsers || cause.since.msecsTo(effect.since) > timeToNotice(file, effect.code).count())
         return false;
     const Node &witness = file.nodes[effect.targets.front().index()];
     if (is<Code::NodeUnhealthy>(effect))
         return witness.url.host() == file.nodes[cause.targets.front().index()].url.host() &&
                effect.evidence->said.message->contains(role->title);
-    return !role->part.isEmpty() && (effect.evidence->subject.component == role->part ||
-                                     (role->hasOwnData && nodeRole(file, witness).part == role->part));
+    const bool lacksItsData = role->hasOwnData && nodeRole(file, witness).part == role->part;
+    return !role->part.isEmpty() && (effect.evidence->subject.component == role->part || lacksItsData);
 }
 
 /// Whether something else answers at the node's address, so that the node itself may not run at all.
@@ -182,8 +194,9 @@ bool isImpostor(const Finding &finding)
 
 bool areOfOneNode(const Pairing &p)
 {
-    return !p.effect.targets.empty() && p.cause.targets == std::vector{p.effect.targets.front()} &&
-           p.effect.code != p.cause.code && !isImpostor(p.effect) && entryOf(p.effect.code).scope == Scope::Node;
+    const bool isSameNode = entryOf(p.effect.code).scope == Scope::Node && !p.effect.targets.empty() &&
+                            p.cause.targets == std::vector{p.effect.targets.front()};
+    return isSameNode && p.effect.code != p.cause.code && !isImpostor(p.effect);
 }
 
 bool isAtDoor(const Finding &finding)
@@ -198,9 +211,10 @@ bool isViewOfOutsider(const Pairing &p)
     if (effect.targets == cause.targets || entryOf(cause.code).rank > entryOf(effect.code).rank)
         return false;
     const QStringList &theirs = *cause.evidence->links.reportedBy;
+    const bool isFirstOfPair =
+        cause.targets < effect.targets && theirs.contains(file.targetName(effect.targets.front()));
     return effect.evidence->links.reportedBy == QStringList{file.targetName(cause.targets.front())} &&
-           (theirs.size() > 1 ||
-            (cause.targets < effect.targets && theirs.contains(file.targetName(effect.targets.front()))));
+           (theirs.size() > 1 || isFirstOfPair);
 }
 
 /// By what each code needs and breaks.
@@ -219,9 +233,8 @@ bool followsByCatalogue(const Pairing &p)
         return PartSubject::of(effect).type == partNamed(u"database"_s);
     if (entry.scope == Scope::Database && isOf<Family::Database>(effect))
         return cause.severity == Severity::Critical || is<Code::DatabaseBlocked>(cause);
-    const bool isOfNodes = !effect.targets.empty() && file.isNode(effect.targets.front());
-    if (entry.scope == Scope::Database || is<Code::ClusterOverloaded>(cause) ||
-        (entry.breaks == Need::Parts && isPartToBlame(file, cause) && isOfNodes))
+    const bool failsForAllNodes = entry.breaks == Need::Parts && isPartToBlame(file, cause) && isOfNodes(file, effect);
+    if (entry.scope == Scope::Database || is<Code::ClusterOverloaded>(cause) || failsForAllNodes)
         return true;
     // A failure explains that this plugin's state differs, but no other difference between plugins.
     if (is<Code::PluginFailed>(cause))
@@ -291,7 +304,8 @@ constexpr Explanation Table[] = {
          const PartKind *part = PartSubject::of(p.effect).type;
          const bool wasThereBefore =
              p.effect.evidence->logged.first->msecsTo(p.cause.since) > timeToNotice(p.file, p.cause.code).count();
-         return (takesNodeAway(p.cause.code) && part && part->isBackground && wasThereBefore) ||
+         const bool isOldInBackground = part && part->isBackground && wasThereBefore;
+         return (takesNodeAway(p.cause.code) && isOldInBackground) ||
                 isOlderMatter(p.effect.code, *p.effect.evidence, p.cause.since.toMSecsSinceEpoch());
      }},
     {"logged-topic", nullptr, nullptr, If, Any, isAccountedForByTopic},
@@ -328,6 +342,12 @@ constexpr Explanation Table[] = {
 
 const Explanation *switchedOff = nullptr;
 
+/// Null covers all.
+bool covers(bool (*kind)(const Finding &), const Finding &finding)
+{
+    return !kind || kind(finding);
+}
+
 bool fitsInTime(const Explanation &row, const Pairing &pair)
 {
     if (row.timing == InFiles)
@@ -352,12 +372,11 @@ void switchOffExplanation(QLatin1StringView name)
 const Explanation *explanationOf(const Pairing &pair)
 {
     for (const Explanation &row : Table) {
-        if (&row == switchedOff || (row.causes && !row.causes(pair.cause)) ||
-            (row.effects && !row.effects(pair.effect)))
+        if (&row == switchedOff || !covers(row.causes, pair.cause) || !covers(row.effects, pair.effect))
             continue;
         // Dates are cheap to ask for, and most conditions are cheaper than beganInTime().
-        const bool holds = (row.timing != InFiles || fitsInTime(row, pair)) &&
-                           (!row.condition || row.condition(pair)) && fitsInTime(row, pair);
+        const bool hasItsDates = row.timing != InFiles || fitsInTime(row, pair);
+        const bool holds = hasItsDates && (!row.condition || row.condition(pair)) && fitsInTime(row, pair);
         if (holds || row.says == OnlyIf)
             return holds && row.says != NotIf ? &row : nullptr;
     }
@@ -367,12 +386,13 @@ const Explanation *explanationOf(const Pairing &pair)
 bool isPassedOnByProxy(const Pairing &pair)
 {
     const auto &[file, all, cause, effect] = pair;
-    if (effect.targets.size() != 1 || !file.isProxy(effect.targets.front()) || cause.targets.empty() ||
-        !countsForUsers(file, cause.targets.front()))
+    const bool isOfProxy = effect.targets.size() == 1 && file.isProxy(effect.targets.front());
+    if (!isOfProxy || cause.targets.empty() || !countsForUsers(file, cause.targets.front()))
         return false;
     const bool hangs = cause.evidence->answer.isTimeout();
+    const bool isSilentNode = is<Code::NodeUnreachable>(cause) && hangs;
     if (isOf<Family::Answers, Family::Access>(effect))
-        return cause.code == effect.code || (is<Code::AnswerSlow>(effect) && is<Code::NodeUnreachable>(cause) && hangs);
+        return cause.code == effect.code || (is<Code::AnswerSlow>(effect) && isSilentNode);
     if (is<Code::ProxyWebsocketRefused>(effect))
         return is<Code::NodeWebsocketRefused>(cause);
     if (isOnlyBehindProxy(file) && is<Code::ProxyError>(effect) && is<Code::NodeUnhealthy>(cause))
@@ -384,8 +404,9 @@ bool isPassedOnByProxy(const Pairing &pair)
     if (stopsServing(cause.code))
         return all.isNoNodeServing() || effect.evidence->figures.share || (isSilent && hangs);
     // Proxies give up on nodes that fail their requests.
-    return is<Code::ErrorsHigh, Code::ComponentFailed>(cause) && cause.evidence->subject.component != "filestore"_L1 &&
-           cause.targets.size() == servingNodeCount(file) && effect.evidence->figures.share;
+    const bool failsMostRequests =
+        is<Code::ErrorsHigh, Code::ComponentFailed>(cause) && cause.evidence->subject.component != "filestore"_L1;
+    return failsMostRequests && cause.targets.size() == servingNodeCount(file) && effect.evidence->figures.share;
 }
 
 } // namespace rollcall

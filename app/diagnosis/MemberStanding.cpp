@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/MemberStanding.h"
+#include "health/catalogue/Entry.h"
 
 #include "health/wording/Phrases.h"
 
@@ -23,9 +24,9 @@ bool hasCurrentList(const TargetState &node)
 bool isAwayByPlan(const ClusterState &state, TargetId node)
 {
     return std::ranges::any_of(state.findings, [node](const Finding &each) {
-        return each.isPlanned && std::ranges::count(each.targets, node) > 0 &&
-               (each.code == Code::NodeUnreachable || each.code == Code::NodeMissingFromCluster ||
-                each.code == Code::GossipDead || each.code == Code::GossipSuspect);
+        constexpr Codes OfAbsence{Code::NodeUnreachable, Code::NodeMissingFromCluster, Code::GossipDead,
+                                  Code::GossipSuspect};
+        return each.isPlanned && std::ranges::contains(each.targets, node) && OfAbsence.contains(each.code);
     });
 }
 
@@ -135,9 +136,10 @@ MemberStandings standingsOf(const ClusterState &state)
     return pollAll(state, [](const TargetState &viewer, const TargetState &node) {
         const std::optional<Belief> belief = beliefOf(viewer, node.id);
         // Where the API only lacks a node, gossip may know why.
+        if (belief != Belief::NotSeen || !viewer.held || !viewer.held->isCurrent)
+            return belief;
         const bool knowsWhy =
-            belief == Belief::NotSeen && viewer.held && viewer.held->isCurrent &&
-            (viewer.held->belief(node.id) == Belief::Dead || viewer.held->belief(node.id) == Belief::Left);
+            viewer.held->belief(node.id) == Belief::Dead || viewer.held->belief(node.id) == Belief::Left;
         return knowsWhy ? viewer.held->belief(node.id) : belief;
     });
 }

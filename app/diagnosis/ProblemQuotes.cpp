@@ -25,8 +25,9 @@ constexpr qint64 LatestOnset = 600'000;
 bool mayShowInLogs(const Finding &finding)
 {
     const Family family = familyOf(finding.code);
-    return isExplainedByLogs(finding.code) || family == Family::Logs || family == Family::Jobs ||
-           family == Family::Proxy || finding.code == Code::ProbeFailed || !topicsAccountedForBy(finding).isEmpty();
+    const bool isOfLoggedFamily = family == Family::Logs || family == Family::Jobs || family == Family::Proxy;
+    const bool mayHaveReason = isExplainedByLogs(finding.code) || finding.code == Code::ProbeFailed;
+    return isOfLoggedFamily || mayHaveReason || !topicsAccountedForBy(finding).isEmpty();
 }
 
 qint64 boundedNumber(const QJsonValue &value)
@@ -118,8 +119,10 @@ private:
         if (part == partKinds().end() || part->isBackground || m_problem.part)
             return m_activities.contains(topic);
         const Finding &cause = m_problem.cause();
-        return part->isEach || !isOfActivity(cause.code) ||
-               (isSuspectOf(cause, *part) && (part->isOptional || cause.evidence->users.areRefused != true));
+        if (part->isEach || !isOfActivity(cause.code))
+            return true;
+        const bool mayFailSo = part->isOptional || cause.evidence->users.areRefused != true;
+        return isSuspectOf(cause, *part) && mayFailSo;
     }
 
     Tie tieOf(const QJsonValue &group) const
@@ -131,9 +134,10 @@ private:
             return Tie::None;
         // One plugin does not speak for another.
         const bool isEach = m_problem.part && m_problem.part->isEach;
-        if ((topic == m_own && (!isEach || group[u"logged"].toString().contains(*evidence.subject.plugin))) ||
-            (topic == RequestsTopic && evidence.logged.digest == reason) ||
-            evidence.log->evidence->said.logged == group[u"logged"].toString())
+        const bool isOfItsPart =
+            topic == m_own && (!isEach || group[u"logged"].toString().contains(*evidence.subject.plugin));
+        const bool hasItsReason = topic == RequestsTopic && evidence.logged.digest == reason;
+        if (isOfItsPart || hasItsReason || evidence.log->evidence->said.logged == group[u"logged"].toString())
             return Tie::Subject;
         if (m_problem.part ? m_problem.part->isBackground : !m_own.isEmpty())
             return Tie::None;
@@ -153,8 +157,8 @@ private:
         const QDateTime &ofCause = *m_problem.cause().evidence->log->evidence->logged.first;
         const bool isReplaced = (ofCause.isValid() && ofCause.toMSecsSinceEpoch() > group.last + 15'000) ||
                                 std::ranges::any_of(m_groups, [&group](const auto &other) {
-                                    return other.second.tie == Tie::Subject && other.second.moments >= 3 &&
-                                           other.second.before == 0 &&
+                                    const bool isNewAndSteady = other.second.moments >= 3 && other.second.before == 0;
+                                    return other.second.tie == Tie::Subject && isNewAndSteady &&
                                            other.second.quote.since.toMSecsSinceEpoch() > group.last + 15'000;
                                 });
         // One that was there before must have lasted until the problem was noticed.
@@ -176,12 +180,14 @@ private:
         if (group.last < std::max(m_began, noticed) || first > std::max(m_began, group.logBegins) + LatestOnset)
             return false;
         // Without lines from before, only an error that keeps coming can be told from the everyday.
+        const bool keepsComing = group.moments >= 3 && group.readAt - group.last < Minute &&
+                                 (group.readAt - first) / group.moments < Minute / 3;
         if (m_isUndated || m_began - group.logBegins < Minute)
-            return !group.quote.isMinor && group.moments >= 3 && group.readAt - group.last < Minute &&
-                   (group.readAt - first) / group.moments < Minute / 3;
+            return !group.quote.isMinor && keepsComing;
         // An error may be back for the second time.
+        const bool wasSteadyError = !group.quote.isMinor && group.momentsBefore >= 5;
         const bool hadEnded =
-            !group.quote.isMinor && group.momentsBefore >= 5 && m_began - group.lastBefore > Minute &&
+            wasSteadyError && m_began - group.lastBefore > Minute &&
             m_began - group.lastBefore > 10 * (group.lastBefore - group.firstBefore) / group.momentsBefore;
         const double usual = group.before == 0 || hadEnded
                                  ? 0
@@ -217,7 +223,8 @@ private:
     {
         const qint64 moments = std::clamp<qint64>(1 + (last - first) / 2000, 1, std::max<qint64>(count, 1));
         // A warning has nothing but its time to speak for it.
-        const bool isEarly = group.tie == Tie::Time && group.quote.isMinor &&
+        const bool hasOnlyTime = group.tie == Tie::Time && group.quote.isMinor;
+        const bool isEarly = hasOnlyTime &&
                              first < m_problem.since.toMSecsSinceEpoch() - 3 * m_state.file->interval.count() &&
                              familyOf(m_problem.cause().code) != Family::Logs;
         if ((last < m_began || isEarly) && !m_isUndated) {

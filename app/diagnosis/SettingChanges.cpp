@@ -95,8 +95,8 @@ SettingChanges SettingChanges::between(const ConfigFact &before, const ConfigFac
     for (const auto &[key, digest] : all.asKeyValueRange()) {
         const bool isInBoth = before.digests.contains(key) && after.digests.contains(key);
         const QByteArray was = before.digests.value(key);
-        if ((isInBoth && (was.isEmpty() ? digest : digest.left(was.size())) == was) ||
-            before.unreadable.contains(key) || after.unreadable.contains(key))
+        const bool isAsBefore = isInBoth && (was.isEmpty() ? digest : digest.left(was.size())) == was;
+        if (isAsBefore || before.unreadable.contains(key) || after.unreadable.contains(key))
             continue;
         if (const QRegularExpressionMatch plugin = pluginSwitch.match(key); plugin.hasMatch()) {
             if (const bool isOn = after.values[key] == u"true"; isOn != (before.values[key] == u"true"))

@@ -34,10 +34,10 @@ constexpr std::array ImpactNames{"unknown"_L1, "none"_L1, "degraded"_L1, "outage
 /// Whether users may suffer from it in a way that the nodes' counters do not show.
 bool escapesCounters(const Finding &finding)
 {
-    return finding.severity >= Severity::Warning && !isForecast(finding) &&
-           (hasTrait(finding.code, Trait::Uncounted) ||
-            (finding.severity == Severity::Critical && familyOf(finding.code) != Family::Consistency &&
-             finding.code != Code::NodeUnreachable));
+    if (finding.severity < Severity::Warning || isForecast(finding))
+        return false;
+    const bool showsInCounters = familyOf(finding.code) == Family::Consistency || finding.code == Code::NodeUnreachable;
+    return hasTrait(finding.code, Trait::Uncounted) || (finding.severity == Severity::Critical && !showsInCounters);
 }
 
 /// Whether the log shows that the database answers, and only refuses one statement.
@@ -61,10 +61,10 @@ bool haveUsersStopped(const ClusterState &state, const Reachability &proxy)
     for (const WayReading &each : state.activities->ways)
         workedAt = std::max(workedAt, each.way->activity->isEssential ? each.workedAt : std::nullopt);
     const Milliseconds reading = 3 * state.file->interval / 2;
-    return workedAt &&
-           *workedAt<proxy.silentSince + reading && * workedAt> proxy.lastAnswer - std::chrono::minutes(2) &&
-           (state.at - *workedAt > 2 * reading ||
-            std::ranges::any_of(state.activities->ways, &WayReading::hasFallenSilent));
+    const bool workedUntilThen =
+        workedAt > proxy.lastAnswer - std::chrono::minutes(2) && workedAt < proxy.silentSince + reading;
+    return workedUntilThen && (state.at - *workedAt > 2 * reading ||
+                               std::ranges::any_of(state.activities->ways, &WayReading::hasFallenSilent));
 }
 
 /// Whether nothing gets to the nodes through the public address.
@@ -77,10 +77,12 @@ bool closesPublicAddress(const ClusterState &state, const Finding &finding)
         return haveUsersStopped(state, state.target(finding.targets.front()).facts.reachability);
     if (finding.code == Code::TlsName) // no client accepts that, but a name that never worked may be a typing error
         return state.target(finding.targets.front()).facts.reachability.lastContactUtc.isValid();
-    return finding.code == Code::ProxyUnreachable || finding.evidence->answer.isOtherSite ||
-           finding.evidence->answer.redirectsToItself ||
-           (finding.code == Code::ProxyStranger && !finding.evidence->figures.share) ||
-           (finding.code == Code::TlsExpires && finding.severity == Severity::Critical && !isForecast(finding));
+    const Evidence &evidence = *finding.evidence;
+    const bool hasOnlyStranger = finding.code == Code::ProxyStranger && !evidence.figures.share;
+    const bool leadsElsewhere = evidence.answer.isOtherSite || evidence.answer.redirectsToItself || hasOnlyStranger;
+    const bool hasExpired =
+        finding.code == Code::TlsExpires && finding.severity == Severity::Critical && !isForecast(finding);
+    return finding.code == Code::ProxyUnreachable || leadsElsewhere || hasExpired;
 }
 
 TimePoint beginningOf(const ClusterState &state, const Finding &finding)
@@ -123,8 +125,10 @@ public:
             return say(ImpactLevel::Outage, QT_TRANSLATE_NOOP("Wording", "Users are cut off."), 1);
         const std::optional<UserImpact> atProxy = ofProxy();
         std::optional<UserImpact> atNodes = ofCounters();
-        if (const Finding *loss = leadingLoss({&m_findings});
-            loss && (!atNodes || (isOfActivity(loss->code) && atNodes->level < ImpactLevel::Outage)))
+        const Finding *loss = leadingLoss({&m_findings});
+        const bool isShortOfOutage = atNodes && atNodes->level < ImpactLevel::Outage;
+        const bool refinesCounters = loss && isOfActivity(loss->code) && isShortOfOutage;
+        if (refinesCounters || (loss && !atNodes))
             atNodes = ofActivity(*loss);
         if (isDatabaseLost()) {
             if (!atNodes || atNodes->level < ImpactLevel::Outage)
@@ -257,18 +261,20 @@ private:
     {
         const auto mayServe = [this](const TargetStatePtr &each) {
             const Reachability &way = each->facts.reachability;
-            return countsForUsers(*m_state.file, each->id) && way.failure != NetFailure::Refused &&
-                   !isAcceptingInSilence(way) && !isBehindDeadEnd(each->facts);
+            const bool isShut =
+                way.failure == NetFailure::Refused || isAcceptingInSilence(way) || isBehindDeadEnd(each->facts);
+            return countsForUsers(*m_state.file, each->id) && !isShut;
         };
         const auto isOfAway = [this](const Finding &each) {
             const bool isOfAnswer = familyOf(each.code) == Family::Nodes || familyOf(each.code) == Family::Answers ||
                                     familyOf(each.code) == Family::Components;
-            return isOfNodeThatIsAway(each) ||
-                   (isOfAnswer && !each.targets.empty() && m_state.file->isNode(each.targets.front()));
+            const bool isOfNode = !each.targets.empty() && m_state.file->isNode(each.targets.front());
+            return isOfNodeThatIsAway(each) || (isOfAnswer && isOfNode);
         };
-        if (m_serving == 0 || std::ranges::any_of(m_state.targets, mayServe) ||
-            (isProxyServing() && m_state.target(m_state.file->proxyId()).facts.reachability.lastAnswer >= m_awayAt) ||
-            std::ranges::none_of(m_findings, isOfAway))
+        const bool hasProxyServedSince =
+            isProxyServing() && m_state.target(m_state.file->proxyId()).facts.reachability.lastAnswer >= m_awayAt;
+        const bool areAllShut = m_serving > 0 && std::ranges::none_of(m_state.targets, mayServe);
+        if (!areAllShut || hasProxyServedSince || std::ranges::none_of(m_findings, isOfAway))
             return std::nullopt;
         // What refuses there may only be the web server in front.
         if (!m_state.file->hasProxy() && isPublicAddress(*m_state.file, TargetId{0}))
@@ -284,9 +290,10 @@ private:
     bool isDatabaseLost() const
     {
         const auto lost = std::ranges::find_if(m_findings, [this](const Finding &each) {
-            return each.code == Code::ComponentFailed && each.severity == Severity::Critical &&
-                   PartSubject::of(each).failing() == partNamed(UserOutcome::Database) && !isOfOneStatement(each) &&
-                   (each.targets.size() + m_away >= m_serving || find(Code::DatabaseNoPrimary));
+            const bool isOfDatabase = each.code == Code::ComponentFailed && each.severity == Severity::Critical &&
+                                      PartSubject::of(each).failing() == partNamed(UserOutcome::Database);
+            const bool isEverywhere = each.targets.size() + m_away >= m_serving || find(Code::DatabaseNoPrimary);
+            return isOfDatabase && isEverywhere && !isOfOneStatement(each);
         });
         // While the primary answers, the health check may fail at something that users' posts do not need.
         const TargetState *primary = primaryOf(m_state);
@@ -294,9 +301,10 @@ private:
         return lost != m_findings.end() && std::ranges::none_of(activities, [&](const ActivityState &each) {
                    const bool isSound =
                        each.level <= ActivityState::Level::Ok && each.lack != ActivityState::Lack::Successes;
-                   return each.type->isOutage && each.type->row.contains(u"probes") && each.lastSuccessRead.isValid() &&
-                          each.lastSuccessRead > std::max(lost->since.addMSecs((mayWrite && isSound ? -2 : 2) *
-                                                                               m_state.file->interval.count()),
+                   const bool writes = each.type->isOutage && each.type->row.contains(u"probes");
+                   const int margin = mayWrite && isSound ? -2 : 2;
+                   return writes && each.lastSuccessRead.isValid() &&
+                          each.lastSuccessRead > std::max(lost->since.addMSecs(margin * m_state.file->interval.count()),
                                                           m_state.utc.addMSecs(-2 * m_state.file->interval.count()));
                });
     }
@@ -361,10 +369,9 @@ private:
     std::optional<UserImpact> doubtOfActivities() const
     {
         for (const ActivityState &each : activities) {
-            if (each.level > ActivityState::Level::Ok ||
-                (each.lack == ActivityState::Lack::Successes &&
-                 (each.type->isOutage ||
-                  (each.perMinute > 0 && (each.failedShare > 0.1 || (each.meanMs > 1000 && !each.type->isTransfer))))))
+            const bool struggles = each.failedShare > 0.1 || (each.meanMs > 1000 && !each.type->isTransfer);
+            const bool matters = each.type->isOutage || (each.perMinute > 0 && struggles);
+            if (each.level > ActivityState::Level::Ok || (each.lack == ActivityState::Lack::Successes && matters))
                 return UserImpact{
                     ImpactLevel::Unknown, share(),
                     m_phrases.say(
@@ -540,8 +547,9 @@ bool isOnlyOwnWayBroken(const ClusterState &state)
                const TargetFacts &proxy = state.target(each.targets.front()).facts;
                const Outcome *last = lastResultOf(proxy);
                // A success after our last failure may only show that the fault is over.
-               return last &&
-                      (!last->answered() || each.code == Code::ProxyStranger || each.code == Code::TlsExpires) &&
+               const bool failsDespiteAnswer = each.code == Code::ProxyStranger || each.code == Code::TlsExpires;
+               const bool stillFails = last && (!last->answered() || failsDespiteAnswer);
+               return stillFails &&
                       state.activities->flow.wentOn(proxy.reachability.attempts > 0 ? proxy.reachability.silentSince
                                                                                     : beginningOf(state, each),
                                                     last->at);
@@ -550,15 +558,13 @@ bool isOnlyOwnWayBroken(const ClusterState &state)
 
 bool isForecast(const Finding &finding)
 {
-    return finding.code == Code::LicenseExpires ||
-           (finding.code == Code::TlsExpires && finding.evidence->figures.daysLeft.valueOr(-1) >= 0 &&
-            !finding.evidence->said.reason);
+    const bool isStillValid = finding.evidence->figures.daysLeft.valueOr(-1) >= 0 && !finding.evidence->said.reason;
+    return finding.code == Code::LicenseExpires || (finding.code == Code::TlsExpires && isStillValid);
 }
 
 bool isOfFailedRequests(Code code)
 {
-    return code == Code::ActivityFailing || code == Code::ErrorsHigh || code == Code::ErrorsAbovePeers ||
-           code == Code::ProxyError;
+    return Codes{Code::ActivityFailing, Code::ErrorsHigh, Code::ErrorsAbovePeers, Code::ProxyError}.contains(code);
 }
 
 QJsonObject toJson(const UserImpact &impact)

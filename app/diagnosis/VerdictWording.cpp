@@ -111,9 +111,8 @@ std::vector<FindingGroup> Verdict::groupsOf(Severity severity) const
         for (const Finding &effect : problem.effects) {
             if (effect.severity < Severity::Critical && effect.code != Code::ErrorsHigh)
                 continue;
-            if (effect.code != Code::ErrorsHigh && effect.code != Code::ProxyError &&
-                effect.code != Code::ProxyUnreachable &&
-                (isOfLinks(effect.code) || std::ranges::none_of(effect.targets, isLeftOut)))
+            const bool isFelt = effect.code == Code::ErrorsHigh || entryOf(effect.code).stageOf == StageOf::Proxy;
+            if (!isFelt && (isOfLinks(effect.code) || std::ranges::none_of(effect.targets, isLeftOut)))
                 continue;
             told.push_back(&effect);
             covered.insert(effect.targets.begin(), effect.targets.end());
@@ -132,8 +131,9 @@ void Verdict::sayEffects(const Finding &version)
             const bool isOfOddOne = finding.code == code && finding.severity != Severity::Info &&
                                     std::find(version.targets.begin(), version.targets.end(),
                                               finding.targets.front()) != version.targets.end();
-            if (!isOfOddOne || (hasTrait(code, Trait::OfGoroutines) && m_counted.contains(finding.targets.front())) ||
-                ++said > Most)
+            const bool isSaid =
+                isOfOddOne && hasTrait(code, Trait::OfGoroutines) && m_counted.contains(finding.targets.front());
+            if (!isOfOddOne || isSaid || ++said > Most)
                 continue;
             if (hasTrait(code, Trait::OfGoroutines))
                 m_counted.insert(finding.targets.front());

@@ -29,13 +29,15 @@ bool mayBeSpoilt(const FailureRun &run, const Problem &problem, const UserImpact
     if (problem.cause().evidence->proxy.refusal)
         return run.refused > 0 && activityNamed(run.subject);
     const Activity *lost = problem.cause().evidence->users.proxyStatus ? activityOf(problem.cause()) : nullptr;
-    const bool isGeneral =
-        (lost && lost->isOutage && run.isConfirmed && run.from >= problem.since.toMSecsSinceEpoch() - 120'000) ||
-        impact.lacking == UserOutcome::Database || (run.isOnlyLogged && problem.part) || problem.find(Code::ErrorsHigh);
+    const bool cameWithIt = run.isConfirmed && run.from >= problem.since.toMSecsSinceEpoch() - 120'000;
+    const bool isOfItsOutage = lost && lost->isOutage && cameWithIt;
+    const bool isLoggedWithPart = run.isOnlyLogged && problem.part;
+    const bool hitsAllRequests = impact.lacking == UserOutcome::Database || problem.find(Code::ErrorsHigh);
+    const bool isGeneral = isOfItsOutage || isLoggedWithPart || hitsAllRequests;
     return isGeneral && std::ranges::any_of(activityWays(), [&](const ActivityWay &way) {
                const PartKind *part = problem.part;
-               return way.activity->id == run.subject &&
-                      (!part || way.needs.contains(part->id) || way.needs.contains(part->replaces));
+               const bool mayNeedPart = !part || way.needs.contains(part->id) || way.needs.contains(part->replaces);
+               return way.activity->id == run.subject && mayNeedPart;
            });
 }
 
@@ -55,8 +57,9 @@ bool isDuring(const Incident &incident, const UserOutcome &outcome, qint64 inter
             outcome.subject == UserOutcome::Other && activity && activity->row.contains(u"onlyRuns");
         // No node counts the requests that do not reach it.
         const bool isUnseen = each.subject == UserOutcome::Service && outcome.witness == UserOutcome::Witness::Metrics;
-        if (each.subject.isEmpty() || isUnseen ||
-            (each.subject != outcome.subject && !isItsStart && !FailureRun{.subject = each.subject}.isVital()))
+        const bool concernsIt =
+            each.subject == outcome.subject || isItsStart || FailureRun{.subject = each.subject}.isVital();
+        if (each.subject.isEmpty() || isUnseen || !concernsIt)
             continue;
         hasBegun |= each.span.from < outcome.to + interval;
         goesOn |= each.span.to > outcome.from - interval;
@@ -125,9 +128,9 @@ qint64 HarmLedger::allAwaySince() const
 UptimeSpan HarmLedger::spanOf(const FailureRun &run, UptimeSpan::Level level) const
 {
     UptimeSpan span{run.from, run.to, level};
+    const bool isServiceDown = run.subject == UserOutcome::Service && level == HarmLevel::Outage;
     for (const Activity &each : allActivities()) {
-        if (each.id == run.subject ||
-            (each.product == m_product && run.subject == UserOutcome::Service && level == HarmLevel::Outage))
+        if (each.id == run.subject || (each.product == m_product && isServiceDown))
             span.failing << each.id;
         if (each.id == run.subject)
             span.seen << each.id;
@@ -147,11 +150,12 @@ void HarmLedger::claimRun(const FailureRun &run, Claim wanted, qint64 since)
     }
     Claim &claim = known->second;
     const bool isFresh = run.isOpen() && run.to > since - 2 * m_interval;
+    const bool isOnlyGuessed = claim.namedAt == 0 && claim.claimedAt > m_now - m_interval;
     if (claim.key == wanted.key) {
         claim.namedAt = std::max(claim.namedAt, wanted.namedAt);
         claim.claimedAt = m_now;
         claim.isOutage |= wanted.isOutage && m_now - run.to < 4 * m_interval;
-    } else if (wanted.namedAt > 0 && isFresh && claim.namedAt == 0 && claim.claimedAt > m_now - m_interval) {
+    } else if (wanted.namedAt > 0 && isFresh && isOnlyGuessed) {
         m_revoked.push_back(std::exchange(claim, std::move(wanted)));
     } else if (isFresh && run.to > (wanted.namedAt > 0 ? claim.namedAt : claim.claimedAt) +
                                        m_interval) { // it outlasts its first cause
@@ -174,18 +178,20 @@ void HarmLedger::claim(Incident &incident, const Problem &problem, const UserImp
                 return each.isOpen && each.subject == run.subject && each.span.level == HarmLevel::Outage;
             });
         // With few attempts, one node's failures may be all that a reading has.
-        const bool isOutage =
-            run.isMost && run.isVital() && !run.isOnlyLogged &&
-            (impact.level == UserImpact::Level::Outage || run.failed >= 20 || isOfAllNodes(run) || goesOn);
+        const bool isOfEveryone = impact.level == UserImpact::Level::Outage || run.failed >= 20 || isOfAllNodes(run);
+        const bool looksLikeOutage = run.isMost && run.isVital() && !run.isOnlyLogged;
+        const bool isOutage = looksLikeOutage && (isOfEveryone || goesOn);
         const bool isNamed = named.contains(run.subject) || goesOn;
         if (isNamed || mayBeSpoilt(run, problem, impact))
             claimRun(run, {incident.key, notBefore, isNamed ? m_now : 0, isOutage, m_now}, since);
     }
     // These findings are made of server errors, also where they are too few for a run.
+    const bool isOfErrors = problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing);
     for (Loss &loss : m_losses) {
-        if (loss.key.isEmpty() && loss.outcome.failed > 0 && loss.outcome.to > m_now - 3 * m_interval &&
-            loss.outcome.witness != UserOutcome::Witness::Log && !m_claims.contains(loss.run) &&
-            (problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing))) {
+        const bool isRecentError = loss.outcome.failed > 0 && loss.outcome.to > m_now - 3 * m_interval &&
+                                   loss.outcome.witness != UserOutcome::Witness::Log;
+        const bool isUnclaimed = loss.key.isEmpty() && !m_claims.contains(loss.run);
+        if (isOfErrors && isRecentError && isUnclaimed) {
             loss.key = incident.key;
             incident.failedRequests += countOf(loss.outcome);
         }
@@ -242,8 +248,8 @@ void HarmLedger::write(Incident &incident, const FailureRun &run, Claim &claim) 
     if (run.endedAt == run.doubtFrom) // retracted
         return incident.problem.impact.reset();
     for (Harm &earlier : incident.harms) { // that of the last watch goes on in this one
-        if (!before && earlier.isOpen && earlier.subject == run.subject && earlier.span.to < run.from &&
-            earlier.span.level <= harm.span.level) {
+        const bool isLeftOpen = earlier.isOpen && earlier.subject == run.subject && earlier.span.to < run.from;
+        if (!before && isLeftOpen && earlier.span.level <= harm.span.level) {
             earlier.isOpen = false;
             earlier.span.to = run.from - earlier.span.to < 4 * m_interval ? run.from : earlier.span.to;
         }
@@ -259,12 +265,12 @@ void HarmLedger::countLosses(Incident &incident)
         const auto found = m_claims.find(loss.run);
         const Claim *claim = found == m_claims.end() ? nullptr : &found->second;
         const bool isClaimed = claim && claim->key == incident.key;
+        const bool isOfOtherClaim = claim && !isClaimed && loss.outcome.to > claim->notBefore;
         if (loss.key.isEmpty() &&
             (claim ? isClaimed && loss.outcome.to > claim->notBefore : isDuring(incident, loss.outcome, m_interval))) {
             loss.key = incident.key;
             incident.failedRequests += countOf(loss.outcome);
-        } else if (loss.key == incident.key && claim && !isClaimed && !loss.isFinal &&
-                   loss.outcome.to > claim->notBefore) {
+        } else if (loss.key == incident.key && isOfOtherClaim && !loss.isFinal) {
             loss.key.clear();
             incident.failedRequests -= std::min(incident.failedRequests, countOf(loss.outcome));
         }
@@ -280,8 +286,9 @@ void HarmLedger::settle(Incident &incident, bool isPresent)
         return each.key == incident.key;
     });
     for (const FailureRun &run : m_runs.all()) {
-        if (const auto claim = m_claims.find(run.id);
-            claim != m_claims.end() && claim->second.key == incident.key && (run.isOuter || claim->second.isOutage))
+        const auto claim = m_claims.find(run.id);
+        const bool isItsRun = claim != m_claims.end() && claim->second.key == incident.key;
+        if (isItsRun && (run.isOuter || claim->second.isOutage))
             write(incident, run, claim->second);
     }
     countLosses(incident);

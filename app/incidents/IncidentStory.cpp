@@ -58,12 +58,13 @@ bool updateStory(Incident &incident, const ClusterState &state, const Problem &p
 {
     const ProblemSummary before = incident.problem;
     const ProblemSummary now = ProblemSummary::of(*state.file, problem, storyOf(state, problem));
-    const bool isOfOtherCause = before.code != now.code || bool(before.likelyChange) != bool(now.likelyChange) ||
-                                (before.part != now.part && problem.part);
+    const bool namesOtherPart = before.part != now.part && problem.part;
+    const bool isOfOtherCause =
+        before.code != now.code || bool(before.likelyChange) != bool(now.likelyChange) || namesOtherPart;
     const bool isNarrowed = problem.part && before.nodes.isEmpty() && !now.nodes.isEmpty();
     const bool isAsFull = yieldOf(now) >= yieldOf(before) && !hasSpread(now, before) && !isNarrowed;
-    if (problem.cause().code == incident.code &&
-        (isOfOtherCause || (isAsFull && before.part == now.part) || hasSpread(before, now))) {
+    const bool tellsAsMuch = (isAsFull && before.part == now.part) || hasSpread(before, now);
+    if (problem.cause().code == incident.code && (isOfOtherCause || tellsAsMuch)) {
         constexpr std::ptrdiff_t MostChanges = 60;
         incident.problem = now;
         incident.changes.assign(problem.changes.end() - std::min(MostChanges, std::ssize(problem.changes)),
@@ -84,8 +85,9 @@ bool updateStory(Incident &incident, const ClusterState &state, const Problem &p
     }
     if (worst.isFelt())
         incident.problem.setImpact(worst);
-    return yieldOf(incident.problem) > yieldOf(before) || worst.level > level || hasSpread(before, now) ||
-           (quotedIn(before) == 0 && quotedIn(incident.problem) > 0);
+    const bool hasMoreEvidence =
+        yieldOf(incident.problem) > yieldOf(before) || (quotedIn(before) == 0 && quotedIn(incident.problem) > 0);
+    return hasMoreEvidence || worst.level > level || hasSpread(before, now);
 }
 
 UserImpact::Level worstLevelOf(const Incident &incident)

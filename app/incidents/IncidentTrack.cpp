@@ -60,8 +60,9 @@ void describe(Incident &incident, const ClusterState &state, Finding finding)
         finding.evidence.edit().firstCause = cause;
     if (finding.code == Code::UpgradeHeld) // the incident keeps saying what was worse
         finding.evidence.edit().work.isChecking = false;
-    if (incident.code != finding.code || incident.targets != targets || incident.evidence != finding.evidence ||
-        !incident.first)
+    const bool isAsWorded = std::tie(incident.code, incident.targets, incident.evidence) ==
+                            std::tie(finding.code, targets, finding.evidence);
+    if (!isAsWorded || !incident.first)
         incident.message = Wording().message(*state.file, finding);
     if (!incident.first || incident.code != finding.code)
         incident.first = {state.utc, targets, finding.evidence, incident.message};
@@ -69,6 +70,12 @@ void describe(Incident &incident, const ClusterState &state, Finding finding)
     incident.targets = targets;
     incident.evidence = finding.evidence;
     incident.severity = std::max(incident.severity, finding.severity);
+}
+
+/// Whether both are known, and of different kinds.
+bool areOtherParts(const PartKind *one, const PartKind *other)
+{
+    return one && other && one->kind != other->kind;
 }
 
 qint64 usualCalmOf(const ClusterFile &file)
@@ -115,8 +122,8 @@ bool IncidentTrack::isExplainedBy(const ClusterFile &file, const Problem &proble
     const PartKind *own = PartSubject::of(incident.code, *incident.evidence).failing();
     const bool isLate = incident.openedAt.msecsTo(cause.since) > timeToNotice(file, cause.code).count();
     // A node that is away explains anything on it, also what was wrong before.
-    if ((entryOf(cause.code).rank <= Rank::Planned && isLate) ||
-        (own && problem.part && own->kind != problem.part->kind && isOfFailedRequests(incident.code)))
+    const bool wentAwayLater = entryOf(cause.code).rank <= Rank::Planned && isLate;
+    if (wentAwayLater || (areOtherParts(own, problem.part) && isOfFailedRequests(incident.code)))
         return false;
     return std::ranges::any_of(std::array{&problem.roots, &problem.effects}, [&](const std::vector<Finding> *findings) {
         return std::ranges::any_of(*findings, [&](const Finding &each) {
@@ -142,20 +149,24 @@ bool IncidentTrack::isShownBy(const Problem &problem, qint64 allAwaySince) const
     const bool isStalled = std::ranges::any_of(incident.harms, [](const Harm &each) {
         return each.isOpen && each.span.level == UptimeSpan::Level::Outage && each.subject != UserOutcome::Service;
     });
-    if (code == Code::ProxyError && problem.cause().evidence->figures.share && isStalled && !isOfAbsence(incident.code))
+    const bool failsNowAndThen = code == Code::ProxyError && problem.cause().evidence->figures.share;
+    if (failsNowAndThen && isStalled && !isOfAbsence(incident.code))
         return true;
-    if (isOfAbsence(code) || isOfAbsence(incident.code))
-        return allAwaySince > 0 && isOfAbsence(code) && isOfAbsence(incident.code) &&
-               (m_cameAt >= allAwaySince ||
-                std::ranges::count(incident.harms, QString(UserOutcome::Service), &Harm::subject) > 0);
+    if (isOfAbsence(code) || isOfAbsence(incident.code)) {
+        const bool isOfThatOutage =
+            allAwaySince > 0 && (m_cameAt >= allAwaySince ||
+                                 std::ranges::contains(incident.harms, QString(UserOutcome::Service), &Harm::subject));
+        return isOfThatOutage && isOfAbsence(code) && isOfAbsence(incident.code);
+    }
+    if (!isOfFailedRequests(code))
+        return false;
     const PartKind *own = PartSubject::of(incident.code, *incident.evidence).failing();
+    if (own && problem.part)
+        return own->kind == problem.part->kind;
     // The log's fault gives way to its symptom, which may not quote the log yet.
-    if (familyOf(incident.code) == Family::Logs && own && !problem.part && isOfFailedRequests(code) &&
-        partsAccountedForBy(problem.cause()).contains(own))
-        return true;
-    return isOfFailedRequests(code) &&
-           (own && problem.part ? own->kind == problem.part->kind
-                                : problem.activities().isEmpty() && isOfFailedRequests(incident.code));
+    const bool isItsSymptom =
+        familyOf(incident.code) == Family::Logs && own && partsAccountedForBy(problem.cause()).contains(own);
+    return isItsSymptom || (problem.activities().isEmpty() && isOfFailedRequests(incident.code));
 }
 
 void IncidentTrack::dropCause()
@@ -171,9 +182,8 @@ bool IncidentTrack::hasLeftBehind(const ClusterFile &file, const Finding &root, 
     if (familyOf(incident.code) == Family::Logs && incident.isOpen() && root.code == Code::ActivityFailing)
         return false; // what a log showed has only given way to its symptom
     // Some effects only begin as the cause ends, such as a proxy that still avoids a node.
-    const bool hasJustGone =
-        problemId.isEmpty() && incident.isOpen() && !isOfRequests && lastSign < m_seenAt + usualCalmOf(file);
-    if (const auto gone = hasJustGone ? findingOf(file, incident) : std::nullopt) {
+    const bool hasJustGone = problemId.isEmpty() && incident.isOpen() && lastSign < m_seenAt + usualCalmOf(file);
+    if (const auto gone = hasJustGone && !isOfRequests ? findingOf(file, incident) : std::nullopt) {
         if (const std::vector<Finding> causes{*gone}; Causes(file, causes).causeOf(root))
             return true;
     }
@@ -193,10 +203,10 @@ void IncidentTrack::noteEffect(const ClusterState &state, const Finding &finding
     for (const QString &each : kin)
         m_effectsAt[each] = state.utc.toMSecsSinceEpoch();
     auto known = std::ranges::find_if(incident.effects, [&](const Incident &each) {
-        return each.code == finding.code &&
-               (isShared(each.code) || finding.targets.empty() ||
-                each.targets.contains(state.file->targetName(finding.targets.front()))) &&
-               each.evidence->subject == finding.evidence->subject;
+        if (each.code != finding.code || each.evidence->subject != finding.evidence->subject)
+            return false;
+        return isShared(each.code) || finding.targets.empty() ||
+               each.targets.contains(state.file->targetName(finding.targets.front()));
     });
     if (known == incident.effects.end()) {
         if (incident.effects.size() >= MostEffects)
@@ -215,32 +225,39 @@ void IncidentTrack::takeLead(const ClusterState &state, const Finding &lead)
     const qint64 now = state.utc.toMSecsSinceEpoch();
     const bool isSame = lead.code == incident.code;
     // Failed requests are counted for a while after the node has recovered.
-    if (incident.evidence->starvedOf && !isStarved(lead) && (isSame || isOfFailedRequests(lead.code)) &&
-        now - m_ledAt < 4 * usualCalmOf(*state.file))
+    const bool hasJustStarved =
+        incident.evidence->starvedOf && !isStarved(lead) && now - m_ledAt < 4 * usualCalmOf(*state.file);
+    if (hasJustStarved && (isSame || isOfFailedRequests(lead.code)))
         return isSame ? void() : noteEffect(state, lead);
-    const bool tellsMore = isStarved(lead) || entryOf(lead.code).rank < entryOf(incident.code).rank ||
-                           lead.severity > incident.severity ||
-                           (isOfFailedRequests(incident.code) &&
-                            !PartSubject::of(incident.code, *incident.evidence).type && PartSubject::of(lead).type);
+    const bool isDeeper = isStarved(lead) || entryOf(lead.code).rank < entryOf(incident.code).rank;
+    const bool namesThePart = isOfFailedRequests(incident.code) &&
+                              !PartSubject::of(incident.code, *incident.evidence).type && PartSubject::of(lead).type;
+    const bool tellsMore = isDeeper || namesThePart || lead.severity > incident.severity;
+    const bool isMilder = lead.severity < incident.severity;
     // A node that came and went, and has now stayed up, keeps the incident open only by its restarts.
-    const bool isAftermath = incident.isFlapping && entryOf(lead.code).stageOf == StageOf::Process && !tellsMore &&
-                             lead.severity < incident.severity && now - m_ledAt >= calmOf(*state.file);
+    const bool hasStayedUp =
+        incident.isFlapping && entryOf(lead.code).stageOf == StageOf::Process && now - m_ledAt >= calmOf(*state.file);
+    const bool isAftermath = hasStayedUp && isMilder && !tellsMore;
     const bool endsAftermath = incident.isFlapping && entryOf(incident.code).stageOf == StageOf::Process &&
                                entryOf(incident.code).severity < lead.severity;
-    if (!isSame && !tellsMore && !isAftermath &&
-        (lead.severity < incident.severity || now - m_ledAt < 2 * usualCalmOf(*state.file)))
+    const bool isLongGone = !isMilder && now - m_ledAt >= 2 * usualCalmOf(*state.file);
+    const bool replacesCause = tellsMore || isAftermath || isLongGone;
+    if (!isSame && !replacesCause)
         return noteEffect(state, lead);
     if (const auto former = isSame ? std::nullopt : findingOf(*state.file, incident)) {
         noteEffect(state, *former);
         if (incident.effects.back().code == incident.code)
             incident.effects.back().first = incident.first;
     }
-    if ((isSame || endsAftermath) && !isAftermath && m_seenAt - m_ledAt > state.file->interval.count() && m_ledAt > 0 &&
-        incident.isOngoing() && !isOfFailedRequests(lead.code))
-        noteReturn(state); // a milder stage has bridged the time
+    const bool isBack = (isSame || endsAftermath) && !isAftermath;
+    const bool wasBridgedByMilderStage =
+        m_ledAt > 0 && m_seenAt - m_ledAt > state.file->interval.count() && incident.isOngoing();
+    if (isBack && wasBridgedByMilderStage && !isOfFailedRequests(lead.code))
+        noteReturn(state);
     const QStringList before = incident.targets;
     describe(incident, state, lead);
-    if (isSame && entryOf(lead.code).scope == Scope::Node && !isShared(lead.code) &&
+    const bool isPerNode = entryOf(lead.code).scope == Scope::Node && !isShared(lead.code);
+    if (isSame && isPerNode &&
         std::ranges::any_of(incident.targets, [&before](const QString &each) { return !before.contains(each); }))
         incident.outgrowAcknowledgement(); // it was for another node
     if (!isAftermath)
@@ -369,11 +386,14 @@ void IncidentTrack::date(const ClusterFile &file)
         return;
     const std::vector<UptimeSpan> felt = incident.felt();
     const qint64 delay = timeToNotice(file, incident.code).count();
-    if (!felt.empty() && felt.front().from < m_foundAt + file.interval.count() &&
-        (incident.course.size() == 1 || utcAt(felt.front().from) <= incident.course[1].at))
+    const bool beganWithHarm = !felt.empty() && felt.front().from < m_foundAt + file.interval.count();
+    if (beganWithHarm && (incident.course.size() == 1 || utcAt(felt.front().from) <= incident.course[1].at))
         incident.course.front().at = incident.openedAt = utcAt(felt.front().from);
     const bool isMadeOfFailures = isOfFailedRequests(incident.code) || familyOf(incident.code) == Family::Logs;
-    if (felt.empty() || incident.isOngoing() || (m_seenAt - felt.back().to > delay && !isMadeOfFailures))
+    if (felt.empty() || incident.isOngoing())
+        return;
+    const bool hasOutlastedHarm = m_seenAt - felt.back().to > delay && !isMadeOfFailures;
+    if (hasOutlastedHarm)
         return;
     const QDateTime end = std::max(incident.openedAt, utcAt(felt.back().to));
     incident.course.pop_back();
@@ -431,7 +451,8 @@ void IncidentTrack::follow(const ClusterState &state, const Recovery &recovery, 
     });
     // Evidence that comes and goes gets more time with each message about it.
     const qint64 calm = calmOf(file) << (proof == Proof::Unseen ? std::min(m_timesUnseen, 6) : 0);
-    if (proof == Proof::Faulty || hasRemains || isWarmingUp || stillFails || now - m_proofSince < calm)
+    const bool isStillThere = proof == Proof::Faulty || hasRemains || stillFails;
+    if (isStillThere || isWarmingUp || now - m_proofSince < calm)
         return;
     if (proof == Proof::Unseen && incident.obstacle.isEmpty()) {
         ++m_timesUnseen;

@@ -33,10 +33,26 @@ auto lookAt(const ClusterState &state)
                       state.isFirstSweep || state.isPaused);
 }
 
+/// Whether it has lasted, is open, and belongs to this watch.
+bool isListed(const IncidentTrack &track)
+{
+    return track.incident.id > 0 && track.incident.isOpen() && !track.isBorrowed;
+}
+
 bool isOutageNow(const Incident &incident)
 {
     return std::ranges::any_of(
         incident.harms, [](const Harm &each) { return each.isOpen && each.span.level == UptimeSpan::Level::Outage; });
+}
+
+bool hasWorsened(const Incident &before, const Incident &now)
+{
+    // One that comes and goes, or was out of sight, may have been an outage all along.
+    const bool wasSteadyInSight = !now.isFlapping && !before.lastSeenAt.isValid();
+    const bool isNewOutage = isOutageNow(now) && !isOutageNow(before) && wasSteadyInSight;
+    const bool isFirstOutage =
+        worstLevelOf(now) == UserImpact::Level::Outage && worstLevelOf(before) < UserImpact::Level::Outage;
+    return now.severity > before.severity || isNewOutage || isFirstOutage;
 }
 
 bool isAllSilent(const ClusterState &state)
@@ -136,7 +152,7 @@ void IncidentTracker::align(const std::vector<Incident> &open, qint64 nextId)
     m_isFollowing = true;
     for (IncidentTrack &own : m_tracks) {
         Incident &incident = own.incident;
-        if (incident.id == 0 || !incident.isOpen() || own.isBorrowed)
+        if (!isListed(own))
             continue;
         const auto isAlike = [&own](const Incident &stored) {
             return stored.key == own.incident.key || own.kin().intersects(kinOf(stored.causes()));
@@ -162,8 +178,7 @@ std::vector<Incident> IncidentTracker::dropClosed(const std::vector<Incident> &o
     std::vector<Incident> closed;
     m_tracks.remove_if([&](const IncidentTrack &own) {
         const qint64 id = own.incident.id;
-        if (id == 0 || id >= m_nextId || !own.incident.isOpen() || own.isBorrowed ||
-            std::ranges::count(open, id, &Incident::id) > 0)
+        if (!isListed(own) || id >= m_nextId || std::ranges::contains(open, id, &Incident::id))
             return false;
         closed.push_back(own.incident);
         return true;
@@ -313,8 +328,9 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
     std::erase_if(causes, [&](const TargetFault &fault) {
         const QString kin = fault.kin();
         // Failed requests would hold it open during any other fault.
-        if (isOfFailedRequests(fault.code) && !track.kin().isEmpty() &&
-            (entryOf(fault.code).rank == Rank::Requests || !isOfFailedRequests(incident.code)))
+        const bool isMereSymptom = isOfFailedRequests(fault.code) &&
+                                   (entryOf(fault.code).rank == Rank::Requests || !isOfFailedRequests(incident.code));
+        if (isMereSymptom && !track.kin().isEmpty())
             return true;
         return !track.kin().contains(kin) &&
                findOpen([&kin](const IncidentTrack &other) { return other.kin().contains(kin); });
@@ -349,8 +365,9 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
         isMaintained(m_windows, incident.targets, state.utc, incident.openedAt, state.file->interval);
     if (state.activities && isOfFailedRequests(incident.code) && !problem.activities().isEmpty())
         incident.usual = state.activities->memory;
-    if (!isTold || (m_watchedAt < m_staleUntil && !incident.problem.isEmpty() &&
-                    problem.cause().since.toMSecsSinceEpoch() < m_uptime.resumedAt()))
+    const bool isFromBeforePause =
+        m_watchedAt < m_staleUntil && problem.cause().since.toMSecsSinceEpoch() < m_uptime.resumedAt();
+    if (!isTold || (isFromBeforePause && !incident.problem.isEmpty()))
         return;
     m_harms.claim(incident, problem, impact, announced);
     if (isFirst && updateStory(incident, state, problem, impact))
@@ -368,8 +385,8 @@ void IncidentTracker::absorbInto(IncidentTrack &track, const ClusterFile &file, 
 {
     m_tracks.remove_if([&](IncidentTrack &other) {
         Incident &effect = other.incident;
-        if (track.incident.id == 0 || effect.id == 0 || other.isBorrowed || !effect.isOpen() ||
-            !other.problemId.isEmpty() || effect.code == track.incident.code || !other.isExplainedBy(file, problem))
+        const bool isOrphan = isListed(other) && other.problemId.isEmpty() && effect.code != track.incident.code;
+        if (track.incident.id == 0 || !isOrphan || !other.isExplainedBy(file, problem))
             return false;
         track.formerKeys << other.formerKeys << effect.key;
         track.incident.failedRequests += std::exchange(effect.failedRequests, 0);
@@ -424,9 +441,7 @@ void IncidentTracker::noteChange(const Incident &before, IncidentTrack &track)
             m_changes.push_back({ChangeKind::Closed, each});
     } else if (before.id == 0 || (before.isInMaintenance && !now.isInMaintenance)) {
         note(ChangeKind::Opened);
-    } else if (now.severity > before.severity ||
-               (isOutageNow(now) && !isOutageNow(before) && !now.isFlapping && !before.lastSeenAt.isValid()) ||
-               (worstLevelOf(now) == UserImpact::Level::Outage && worstLevelOf(before) < UserImpact::Level::Outage)) {
+    } else if (hasWorsened(before, now)) {
         now.outgrowAcknowledgement(); // it was for less
         note(ChangeKind::Worsened);
     } else if (now.isFlapping != before.isFlapping) {
@@ -469,7 +484,8 @@ std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, boo
         return (each.incident.id == 0 && each.problemId.isEmpty()) || each.isForgotten(state.utc);
     });
     for (IncidentTrack &track : m_tracks) {
-        if (track.incident.id == 0 || !track.incident.isOpen() || (state.isOffline && track.problemId.isEmpty()))
+        const bool isOutOfSight = state.isOffline && track.problemId.isEmpty();
+        if (track.incident.id == 0 || !track.incident.isOpen() || isOutOfSight)
             continue;
         m_harms.settle(track.incident, !track.problemId.isEmpty());
         track.follow(state, recovery ? *recovery : recovery.emplace(state), m_harms.runs());
@@ -495,7 +511,7 @@ std::vector<Incident> IncidentTracker::open() const
 {
     std::vector<Incident> incidents;
     for (const IncidentTrack &track : m_tracks) {
-        if (track.incident.id > 0 && track.incident.isOpen() && !track.isBorrowed) {
+        if (isListed(track)) {
             incidents.push_back(track.incident);
             incidents.insert(incidents.end(), track.absorbed.begin(), track.absorbed.end());
         }
@@ -508,8 +524,9 @@ std::optional<UptimeSpan> IncidentTracker::present() const
 {
     std::optional<UptimeSpan> now = m_uptime.present();
     for (const IncidentTrack &track : m_tracks) {
+        const bool isSeenToLast = track.incident.isOngoing() && track.incident.obstacle.isEmpty();
         for (const Harm &harm : track.incident.harms) {
-            if (now && harm.isOpen && track.incident.isOngoing() && track.incident.obstacle.isEmpty())
+            if (now && harm.isOpen && isSeenToLast)
                 now->add(harm.span);
             else if (now && harm.isOpen && harm.unknownUntil >= now->to)
                 now->add({.level = UptimeSpan::Level::Unclear});

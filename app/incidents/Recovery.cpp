@@ -82,10 +82,12 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
         fault.address = lastingAddressOf(target->settings);
     }
     QStringList sources = target ? evidenceFor(fault, *target, m_state.utc) : QStringList();
-    if (sources.isEmpty() && isOfActivity(fault.code) && m_state.activities && m_state.activities->log)
+    const bool hasAccessLog = m_state.activities && m_state.activities->log;
+    if (sources.isEmpty() && isOfActivity(fault.code) && hasAccessLog)
         sources << u"metrics"_s; // the access log stands in for them
-    if (sources.isEmpty() && fault.code == Code::ActivitySlow && target && target->facts.reachability.isLive() &&
-        target->facts.expectations.contains(CanaryPost))
+    const bool hasCanary =
+        target && target->facts.reachability.isLive() && target->facts.expectations.contains(CanaryPost);
+    if (sources.isEmpty() && fault.code == Code::ActivitySlow && hasCanary)
         sources << CanaryPost;
     if (const auto present = m_present.find(fault.kin()); present != m_present.end()) {
         fault.sources += sources;

@@ -68,10 +68,11 @@ void UptimeTracker::take(const ClusterState &state, const HarmLedger &harms,
     QStringList nodes;
     if (!maintenance.empty())
         std::ranges::transform(state.file->nodes, std::back_inserter(nodes), &Node::name);
-    now.isPlanned =
-        isAnnounced || isMaintained(maintenance, nodes, state.utc) ||
-        (m_current && m_current->isPlanned && userImpactOf(state).isFelt() &&
-         isMaintained(maintenance, nodes, state.utc, QDateTime::fromSecsSinceEpoch(0), state.file->interval));
+    const bool wasPlanned = m_current && m_current->isPlanned;
+    const bool runsOver =
+        wasPlanned && userImpactOf(state).isFelt() &&
+        isMaintained(maintenance, nodes, state.utc, QDateTime::fromSecsSinceEpoch(0), state.file->interval);
+    now.isPlanned = isAnnounced || isMaintained(maintenance, nodes, state.utc) || runsOver;
     if (!m_current || !isUnbroken) {
         m_current = now;
         m_resumedAt = now.to;
@@ -95,8 +96,8 @@ void UptimeTracker::take(const ClusterState &state, const HarmLedger &harms,
     const bool lackedDatabase = std::ranges::any_of(harms.runs().all(), [this](const FailureRun &each) {
         return each.subject == UserOutcome::Database && (each.isOpen() || each.endedAt >= m_current->from);
     });
-    if (kindOf(now) != kindOf(*m_current) || (lackedDatabase && now.seen != m_current->seen) ||
-        now.to - m_current->from >= LongestUptimeSpan)
+    const bool hasChanged = kindOf(now) != kindOf(*m_current) || (lackedDatabase && now.seen != m_current->seen);
+    if (hasChanged || now.to - m_current->from >= LongestUptimeSpan)
         m_changed.push_back(std::exchange(*m_current, now));
     m_current->add(now);
     m_changed.emplace_back(*m_current).usual = state.activities ? state.activities->memory : QJsonObject();
@@ -137,8 +138,8 @@ void UptimeTracker::addFailures(const HarmLedger &harms, qint64 now)
         span.from = std::max(span.from, m_resumedAt) + offset + run.id % 10 * 2; // spans are stored by their start
         span.to = std::max(span.from + 1, std::min(span.to, now));
         const auto known = before.find(span.from);
-        if (span.to > now ||
-            (known == before.end() && (span.level == UptimeSpan::Level::Served || span.to == span.from + 1)))
+        const bool saysNothing = span.level == UptimeSpan::Level::Served || span.to == span.from + 1;
+        if (span.to > now || (known == before.end() && saysNothing))
             return;
         if (known == before.end() || known->second != span)
             m_changed.push_back(span);
@@ -149,9 +150,9 @@ void UptimeTracker::addFailures(const HarmLedger &harms, qint64 now)
     for (const FailureRun &run : harms.runs().all()) {
         const bool isService = run.subject == UserOutcome::Service;
         // One refusal may be anybody's mistake, and an address that always refuses us may only want a login.
-        if (!run.isOuter || !run.isVital() ||
-            (run.failed + run.givenUp == 0 &&
-             (isService ? run.doubtFrom == run.from && run.isOpen() : run.refused < 3)))
+        const bool isHarmless =
+            run.failed + run.givenUp == 0 && (isService ? run.doubtFrom == run.from && run.isOpen() : run.refused < 3);
+        if (!run.isOuter || !run.isVital() || isHarmless)
             continue;
         const bool isRetracted = run.endedAt == run.doubtFrom;
         // One phone that lost its network says nothing of the rest of the night.

@@ -66,19 +66,21 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
         return leads;
     const QString component = *cause.evidence->subject.component;
     const Family family = codeFamilies[std::size_t(cause.code)];
-    leads.process = cause.code == Code::NodeUnhealthy || cause.evidence->log->evidence->logged.known == "port"_L1 ||
-                    (!leads.nodes.empty() && !isUrlWell(leads.nodes.front()->facts) && family == Family::Membership) ||
-                    traits.testFlag(Trait::OfProcess) || problem.find(Code::LogPortTaken) ||
-                    problem.find(Code::LogStartFailed) ||
-                    (component.isEmpty() && cause.code != Code::ErrorsHigh &&
-                     (problem.find(Code::AnswerUnexpected) || problem.find(Code::AnswerMalformed)));
+    const bool isOddMember =
+        family == Family::Membership && !leads.nodes.empty() && !isUrlWell(leads.nodes.front()->facts);
+    const bool isUnwell = traits.testFlag(Trait::OfProcess) || cause.code == Code::NodeUnhealthy || isOddMember;
+    const bool cannotStart = cause.evidence->log->evidence->logged.known == "port"_L1 ||
+                             problem.find(Code::LogPortTaken) || problem.find(Code::LogStartFailed);
+    const bool answersOddly = problem.find(Code::AnswerUnexpected) || problem.find(Code::AnswerMalformed);
+    const bool mayBeImpostor = answersOddly && component.isEmpty() && cause.code != Code::ErrorsHigh;
+    leads.process = isUnwell || cannotStart || mayBeImpostor;
     leads.requests = traits.testFlag(Trait::OfRequests);
     // Without a part, all that the requests need are suspects.
     const QStringList checks = problem.part ? problem.part->checks : QStringList();
     const bool isUnclear = !problem.part && cause.evidence->answer.timeoutMs && !component.isEmpty();
-    leads.database = isUnclear || traits.testFlag(Trait::OfDatabase) ||
-                     (problem.part ? checks.contains(u"database") && family != Family::Database
-                                   : leads.requests && entryOf(cause.code).rank >= Rank::Requests);
+    const bool mayWaitForDatabase = problem.part ? checks.contains(u"database") && family != Family::Database
+                                                 : leads.requests && entryOf(cause.code).rank >= Rank::Requests;
+    leads.database = isUnclear || traits.testFlag(Trait::OfDatabase) || mayWaitForDatabase;
     leads.files = (isUnclear || checks.contains(u"files") || problem.find(Code::LogDiskFull)) &&
                   std::ranges::none_of(partKinds(), [&state](const PartKind &driver) {
                       return driver.replaces == u"files" && !driver.settingsIn(settingsOf(state)).isEmpty();

@@ -40,8 +40,9 @@ void FailureRuns::fail(const UserOutcome &outcome, bool isOuter, bool isMost, qi
     const Subject &known = m_subjects[outcome.subject];
     const bool isLogged = outcome.witness == UserOutcome::Witness::Log;
     FailureRun *run = newest(outcome.subject, isOuter);
-    const bool isNewFault = run && run->isOpen() && run->excusedAt > 0 && outcome.from > run->excusedAt;
-    if (isNewFault || (run && run->isOpen() && outcome.from - run->to > std::max(LongestLull, 3 * interval)))
+    const bool isOpen = run && run->isOpen();
+    const bool isNewFault = isOpen && run->excusedAt > 0 && outcome.from > run->excusedAt;
+    if (isNewFault || (isOpen && outcome.from - run->to > std::max(LongestLull, 3 * interval)))
         run->endedAt = run->isOnlyLogged ? run->to : std::max(run->to, outcome.from);
     if (!run || !run->isOpen()) {
         const bool isNext = outcome.from - known.last.to < interval / 2;
@@ -56,7 +57,8 @@ void FailureRuns::fail(const UserOutcome &outcome, bool isOuter, bool isMost, qi
         const qint64 doubtFrom = known.workedAt > 0 ? std::clamp(known.workedAt, from - LongestLull, from) : from;
         // Users may have met an outage of the service before our next request did.
         for (const FailureRun &each : m_runs) {
-            if (outcome.subject == UserOutcome::Service && !each.isOuter && each.isOpen() && each.from >= doubtFrom)
+            const bool isSignOfIt = !each.isOuter && each.isOpen() && each.from >= doubtFrom;
+            if (outcome.subject == UserOutcome::Service && isSignOfIt)
                 from = std::min(from, each.from);
         }
         if (outcome.subject == UserOutcome::Service && m_turnedAwayFrom >= std::max<qint64>(1, doubtFrom))
@@ -132,8 +134,9 @@ void FailureRuns::excuse(qint64 interval)
             continue;
         each.excusedAt = each.failedAt <= outage->endedAt ? outage->endedAt : 0;
         // Its own end is only estimated, from the share that failed in its last reading.
-        if (each.excusedAt > each.from && outage->servedAt > 0 && each.to == each.endedAt &&
-            each.to - each.excusedAt < interval)
+        const bool endedWithOutage =
+            each.excusedAt > each.from && each.to == each.endedAt && each.to - each.excusedAt < interval;
+        if (endedWithOutage && outage->servedAt > 0)
             each.to = each.endedAt = std::min(each.to, each.excusedAt);
     }
 }

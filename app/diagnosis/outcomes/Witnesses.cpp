@@ -43,9 +43,10 @@ void countFailure(const Outcome &answer, UserOutcome &outcome)
 {
     using enum NetFailure;
     const NetFailure how = answer.failure;
-    ++(answer.status >= 500 || how == Refused || how == Reset || how == Closed || how == TlsExpired ? outcome.failed
-       : how == Timeout || how == NoRoute || how == NameNotFound                                    ? outcome.givenUp
-                                                                                                    : outcome.refused);
+    const bool isBroken =
+        answer.status >= 500 || std::ranges::contains(std::array{Refused, Reset, Closed, TlsExpired}, how);
+    const bool isUnanswered = std::ranges::contains(std::array{Timeout, NoRoute, NameNotFound}, how);
+    ++(isBroken ? outcome.failed : isUnanswered ? outcome.givenUp : outcome.refused);
 }
 
 } // namespace
@@ -53,7 +54,8 @@ void countFailure(const Outcome &answer, UserOutcome &outcome)
 bool UserOutcome::isOfRequests() const
 {
     const Activity *activity = activityNamed(subject);
-    return witness != Witness::Canary && witness != Witness::Probe && (!activity || isMadeOfRequests(*activity));
+    const bool isOurOwn = witness == Witness::Canary || witness == Witness::Probe;
+    return !isOurOwn && (!activity || isMadeOfRequests(*activity));
 }
 
 std::vector<UserOutcome> Witnesses::take(const ClusterState &state)
@@ -162,8 +164,8 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
     for (const auto &[activity, outcome] : outcomes) {
         m_outcomes.push_back(outcome);
         // The last of a few attempts has worked, and no other may follow for hours.
-        if (!endedBadly.contains(activity) && outcome.worked > 0 && outcome.lost() > 0 &&
-            outcome.worked + outcome.lost() < 6)
+        const bool areFewAndMixed = outcome.worked > 0 && outcome.lost() > 0 && outcome.worked + outcome.lost() < 6;
+        if (areFewAndMixed && !endedBadly.contains(activity))
             m_outcomes.push_back({outcome.subject, outcome.witness, outcome.to, outcome.to, 1});
     }
     if (countsOthers)
@@ -177,7 +179,8 @@ void Witnesses::readRound(const ClusterState &state, const WitnessReadings &roun
         const double spared = round.servedFrom ? 0 : worked / (worked + turnedAway);
         qint64 first = failedFrom > 0 ? failedFrom : begin + qint64(spared * double(until - begin));
         // The last reading may have ended with them, before our own request failed.
-        if (before && before->failedFrom && !before->servedFrom && worked == 0)
+        const bool hadEndedBadly = before && before->failedFrom && !before->servedFrom;
+        if (hadEndedBadly && worked == 0)
             first = std::min(first, utcMsOf(state, std::max(before->from, *before->failedFrom)));
         m_outcomes.push_back({UserOutcome::Service, witness, first, until, 0, turnedAway});
     }
