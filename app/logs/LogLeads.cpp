@@ -154,6 +154,8 @@ private:
         const LogFinding::Part &all = finding.all;
         const LogEntry &own = m_index[all.row];
         const LogEntry &entry = m_index[novelty.rows.front()];
+        if (own.axes.part != 0 && entry.axes.part != 0 && own.axes.part != entry.axes.part)
+            return false; // two parts may fail at once
         const bool isIt =
             entry.level == LogLine::Level::Warning && novelty.rows.size() >= 3 && all.count >= 3 && !finding.isEnd &&
             !finding.evidence->logged.warning && (entry.service == own.service || own.status >= 500) &&

@@ -27,6 +27,12 @@ Notice::Urgency urgencyOf(const Incident &incident)
     return incident.severity == Severity::Critical ? Notice::Urgency::Critical : Notice::Urgency::Normal;
 }
 
+/// The board itself asks for a missing agreement or setting.
+bool isLeftToBoard(const Incident &incident)
+{
+    return incident.severity < Severity::Warning && urgencyOf(incident) > Notice::Urgency::Low;
+}
+
 } // namespace
 
 DesktopChannel::DesktopChannel(ClusterKey cluster, IncidentTracker &incidents, Clock &clock, NoticeSink &sink,
@@ -128,8 +134,8 @@ void DesktopChannel::turn()
 void DesktopChannel::open(const Alert &alert, std::vector<Notice> &due)
 {
     const Incident &incident = alert.incident;
-    if (incident.severity < Severity::Warning && urgencyOf(incident) > Notice::Urgency::Low)
-        return; // the board itself asks for what is missing
+    if (isLeftToBoard(incident))
+        return;
     const QString group = groupOf(alert.summary.id);
     Notice notice = noticeOf(group, incident, alert.problem ? &*alert.problem : nullptr);
     notice.kind = alert.event == Alert::Event::Opened ? Notice::Kind::New : Notice::Kind::Again;
@@ -142,11 +148,12 @@ void DesktopChannel::open(const Alert &alert, std::vector<Notice> &due)
 void DesktopChannel::resolve(const Alert &alert, std::vector<Notice> &due)
 {
     const Incident &incident = alert.incident;
-    const auto ended = m_open.extract(groupOf(alert.summary.id));
-    if (!ended)
+    const QString group = groupOf(alert.summary.id);
+    const auto ended = m_open.extract(group); // absent if it could not be checked for a while
+    if (isLeftToBoard(incident))
         return;
-    if (ended.mapped().isHeld || !passes(Notice::Urgency::Low)) {
-        m_sink.withdraw(ended.key());
+    if ((ended && ended.mapped().isHeld) || !passes(Notice::Urgency::Low)) {
+        m_sink.withdraw(group);
         m_endedInQuiet
             << (incident.obstacle.isEmpty()
                     ? sentenceOf(incident)
@@ -156,7 +163,7 @@ void DesktopChannel::resolve(const Alert &alert, std::vector<Notice> &due)
     const QString who = Wording::plain(m_state->file->name);
     const QString after =
         m_wording.duration(Milliseconds(std::max<qint64>(0, incident.openedAt.msecsTo(incident.closedAt))));
-    Notice &notice = due.emplace_back(m_cluster, ended.key(), Notice::Urgency::Low, Notice::Kind::Ended);
+    Notice &notice = due.emplace_back(m_cluster, group, Notice::Urgency::Low, Notice::Kind::Ended);
     if (!incident.obstacle.isEmpty())
         notice.title = tr("%1: no longer checked, so this may not be over").arg(who);
     else if (incident.code == Code::SelfOffline)
