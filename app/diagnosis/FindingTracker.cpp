@@ -26,7 +26,7 @@ bool isOfAnswers(const Finding &finding)
 
 bool isOfVersions(const Finding &finding)
 {
-    return entryOf(finding.code).stageOf == StageOf::Versions;
+    return entryOf(finding.code).rank == Rank::Version;
 }
 
 bool waitsFor(const Finding &finding, Wait wait)

@@ -19,9 +19,6 @@ using ChangeKind = IncidentChange::Kind;
 /// Whether a finding has held for long enough to be an incident.
 bool hasLasted(const ClusterState &state, Code code, const QDateTime &since)
 {
-    static const bool off = qEnvironmentVariableIsSet("NOLAST");
-    if (off)
-        return true;
     const Hold hold = entryOf(code).hold;
     return hold == Hold::None || Milliseconds(since.msecsTo(state.utc)) >=
                                      state.file->retryAfter + (hold == Hold::Cause ? 2 : 0) * state.file->interval;
@@ -524,9 +521,9 @@ std::optional<UptimeSpan> IncidentTracker::present() const
 {
     std::optional<UptimeSpan> now = m_uptime.present();
     for (const IncidentTrack &track : m_tracks) {
-        const bool isSeenToLast = track.incident.isOngoing() && track.incident.obstacle.isEmpty();
+        const bool isKnownToContinue = track.incident.isOngoing() && track.incident.obstacle.isEmpty();
         for (const Harm &harm : track.incident.harms) {
-            if (now && harm.isOpen && isSeenToLast)
+            if (now && harm.isOpen && isKnownToContinue)
                 now->add(harm.span);
             else if (now && harm.isOpen && harm.unknownUntil >= now->to)
                 now->add({.level = UptimeSpan::Level::Unclear});

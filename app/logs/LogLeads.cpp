@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/LogLeads.h"
+#include "health/parts/PartSubject.h"
 
 #include "base/PlainText.h"
 #include "health/state/EvidenceJson.h"
@@ -20,6 +21,14 @@ namespace {
 
 using logtime::Minute;
 using Novelty = LogRelevance::Novelty;
+
+/// Two parts may fail at once.
+bool isOfOtherPart(const LogFinding &finding, const LogEntry &entry)
+{
+    const PartKind *own = PartSubject::of(finding.code, *finding.evidence).type;
+    const PartKind *its = entry.known() ? partWith(&PartKind::causes, entry.known()->id) : nullptr;
+    return own && its && own->kind != its->kind;
+}
 
 bool isTrouble(const LogEntry &entry)
 {
@@ -154,16 +163,15 @@ private:
         const LogFinding::Part &all = finding.all;
         const LogEntry &own = m_index[all.row];
         const LogEntry &entry = m_index[novelty.rows.front()];
-        if (own.axes.part != 0 && entry.axes.part != 0 && own.axes.part != entry.axes.part)
-            return false; // two parts may fail at once
         const bool isIt =
             entry.level == LogLine::Level::Warning && novelty.rows.size() >= 3 && all.count >= 3 && !finding.isEnd &&
             !finding.evidence->logged.warning && (entry.service == own.service || own.status >= 500) &&
             (!entry.known() || entry.cause != own.cause) && std::abs(entry.at - all.first) <= 2 * Minute &&
             all.last - m_index[novelty.rows.back()].at <= std::max(2 * Minute, (all.last - all.first) / 4);
-        if (isIt)
-            finding.evidence.edit().logged.warning = logSummary(m_texts.line(novelty.rows.back()));
-        return isIt;
+        if (!isIt || isOfOtherPart(finding, entry))
+            return false;
+        finding.evidence.edit().logged.warning = logSummary(m_texts.line(novelty.rows.back()));
+        return true;
     }
 
     const LogIndex &m_index;

@@ -17,14 +17,22 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// The group of the notice that lists several problems.
-constexpr auto ListId = "list"_L1;
+/// The groups of the notices that list several problems: those of one moment, and those of the quiet hours.
+constexpr auto ListId = "list"_L1, QuietId = "quiet"_L1;
 
 Notice::Urgency urgencyOf(const Incident &incident)
 {
     if (incident.code == Code::SelfOffline)
         return Notice::Urgency::Low;
     return incident.severity == Severity::Critical ? Notice::Urgency::Critical : Notice::Urgency::Normal;
+}
+
+const IncidentTrack *trackWithKey(const IncidentTracker &incidents, const QString &key)
+{
+    const auto found = std::ranges::find_if(incidents.tracks(), [&key](const IncidentTrack &each) {
+        return each.incident.key == key || each.formerKeys.contains(key);
+    });
+    return found == incidents.tracks().end() ? nullptr : &*found;
 }
 
 /// The board itself asks for a missing agreement or setting.
@@ -61,6 +69,7 @@ void DesktopChannel::withdrawAll()
     for (const auto &[group, open] : m_open)
         m_sink.withdraw(group);
     m_sink.withdraw(groupOf(ListId));
+    m_sink.withdraw(groupOf(QuietId));
 }
 
 void DesktopChannel::take(const ClusterStatePtr &state)
@@ -84,27 +93,39 @@ QList<qint64> DesktopChannel::unacknowledged() const
 
 const Incident *DesktopChannel::incidentOf(const OpenAlert &open) const
 {
-    const auto found = std::ranges::find_if(m_incidents.tracks(), [&open](const IncidentTrack &each) {
-        return each.incident.key == open.key || each.formerKeys.contains(open.key);
-    });
-    return found == m_incidents.tracks().end() ? nullptr : &found->incident;
+    const IncidentTrack *track = trackWithKey(m_incidents, open.key);
+    return track ? &track->incident : nullptr;
 }
 
-/// A notice goes when its incident is silenced. Beside a service, an incident gets its final id only once the service
-/// has stored it.
+/// A notice goes while its incident is silenced, or once it is the effect of another, and returns afterwards. Unlike a
+/// message, it can be corrected in place: its cause becomes clearer, and beside a service it gets its final id late.
 void DesktopChannel::followIncidents()
 {
+    const DiagnosisPtr diagnosis = m_open.empty() ? nullptr : diagnosisOf(*m_state);
     for (auto &[group, open] : m_open) {
-        const Incident *incident = incidentOf(open);
-        if (!incident)
+        const IncidentTrack *track = trackWithKey(m_incidents, open.key);
+        if (!track)
             continue;
-        const bool isSilenced = !isWorthTelling(*incident, m_clock.utc());
-        if (!std::exchange(open.isSilenced, isSilenced) && isSilenced)
+        const Incident &incident = track->incident;
+        const auto isOfCause = [&incident](const auto &other) { return other.second.key == incident.key; };
+        const bool isEffect = incident.key != open.key && std::ranges::any_of(m_open, isOfCause);
+        const bool isSilenced = isEffect || !isWorthTelling(incident, m_clock.utc());
+        if (std::exchange(open.isSilenced, isSilenced) != isSilenced) {
+            open.isHeld = true;
             m_sink.withdraw(group);
-        if (std::exchange(open.notice.incidents, {incident->id}) != QList{incident->id} && m_options.isOn) {
-            open.notice.kind = Notice::Kind::Update;
-            m_sink.show(open.notice);
         }
+        const auto problem = std::ranges::find(diagnosis->problems, track->problemId, &Problem::id);
+        const bool isClearer = problem != diagnosis->problems.end() && !incident.isFlapping &&
+                               problem->cause().code == incident.code &&
+                               !open.notice.title.endsWith(headlineOf(*m_state->file, *problem, m_wording));
+        if (open.isHeld || (!isClearer && open.notice.incidents == QList{incident.id}))
+            continue;
+        if (isClearer)
+            open.notice = noticeOf(group, incident, &*problem);
+        open.notice.incidents = {incident.id};
+        open.notice.kind = Notice::Kind::Update;
+        if (m_options.isOn)
+            m_sink.show(open.notice);
     }
 }
 
@@ -122,6 +143,7 @@ void DesktopChannel::turn()
         const QString title =
             tr("%1: %n problems came and went during the quiet hours", nullptr, int(m_endedInQuiet.size()));
         due.push_back(listOf(title.arg(Wording::plain(m_state->file->name)), std::exchange(m_endedInQuiet, {})));
+        due.back().group = groupOf(QuietId);
     }
     show(std::move(due));
     // Without snapshots, only reminders and the end of the quiet hours come.
@@ -149,10 +171,10 @@ void DesktopChannel::resolve(const Alert &alert, std::vector<Notice> &due)
 {
     const Incident &incident = alert.incident;
     const QString group = groupOf(alert.summary.id);
-    const auto ended = m_open.extract(group); // absent if it could not be checked for a while
+    m_open.erase(group);
     if (isLeftToBoard(incident))
         return;
-    if ((ended && ended.mapped().isHeld) || !passes(Notice::Urgency::Low)) {
+    if (!passes(Notice::Urgency::Low)) {
         m_sink.withdraw(group);
         m_endedInQuiet
             << (incident.obstacle.isEmpty()
@@ -175,7 +197,7 @@ void DesktopChannel::resolve(const Alert &alert, std::vector<Notice> &due)
     notice.body = sentenceOf(incident) + u'\n' + verdictOf(*m_state, m_wording);
 }
 
-/// Tells what the quiet hours have held back, and reminds of what is still there.
+/// Shows a notice that was held back, or a reminder.
 void DesktopChannel::repeat(OpenAlert &open, std::vector<Notice> &due)
 {
     const Milliseconds pause =
@@ -185,9 +207,7 @@ void DesktopChannel::repeat(OpenAlert &open, std::vector<Notice> &due)
     if (open.isSilenced || (!open.isHeld && !isReminderDue) || !passes(open.notice.urgency))
         return;
     const Incident *incident = incidentOf(open);
-    // The alert of an effect is left to that of its cause.
-    const auto isOfCause = [incident](const auto &other) { return other.second.key == incident->key; };
-    if (!incident || (incident->key != open.key && std::ranges::any_of(m_open, isOfCause)))
+    if (!incident)
         return;
     const DiagnosisPtr diagnosis = diagnosisOf(*m_state);
     const Problem *problem = problemOf(*incident, *m_state->file, *diagnosis);
@@ -214,7 +234,8 @@ void DesktopChannel::show(std::vector<Notice> due)
         std::ranges::stable_sort(due, std::greater(), &Notice::urgency);
         for (const Notice &each : due) {
             m_sink.withdraw(each.group);
-            titles << each.title;
+            const bool isEnd = each.kind == Notice::Kind::Ended; // its title may not name the problem
+            titles << (isEnd ? tr("%1: %2").arg(each.title, each.body.section(u'\n', 0, 0)) : each.title);
             urgency = std::max(urgency, each.urgency);
             incidents += each.incidents;
         }

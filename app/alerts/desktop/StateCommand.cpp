@@ -62,13 +62,27 @@ void StateCommand::forget(ClusterKey key)
     m_waiting.erase(key);
 }
 
+/// It is the confirmed state that has changed, so the report leaves out the findings that are pending.
+static QJsonObject confirmedReport(ClusterState state)
+{
+    state.state = state.confirmedState();
+    state.findings = state.confirmedFindings();
+    for (TargetStatePtr &each : state.targets) {
+        auto target = std::make_shared<TargetState>(*each);
+        target->state = state.confirmedState(target->id);
+        target->findings.clear();
+        std::ranges::copy_if(state.findings, std::back_inserter(target->findings),
+                             [id = target->id](const Finding &one) { return std::ranges::contains(one.targets, id); });
+        each = std::move(target);
+    }
+    return toReport(state);
+}
+
 void StateCommand::run(ClusterKey key, const ClusterStatePtr &state)
 {
     if (m_command.isEmpty())
         return;
-    QJsonObject report = toReport(*state);
-    report[u"state"] = stateName(state->confirmedState()); // the one that has changed
-    m_waiting[key] = {state->file->name, QJsonDocument(report).toJson()};
+    m_waiting[key] = {state->file->name, QJsonDocument(confirmedReport(*state)).toJson()};
     startNext();
 }
 

@@ -206,6 +206,48 @@ TEST_F(Desktop, MaintenanceIsNotToldUntilItEnds)
     EXPECT_EQ(shown.size(), 1U);
 }
 
+TEST_F(Desktop, WhatOutlastsAMaintenanceReturnsWithoutAReminder)
+{
+    site.desktop().setOptions({.firstReminder = 0ms});
+    const Notice down = breakDown(1);
+    MaintenanceWindow window;
+    window.from = site.clock().utc();
+    window.to = window.from.addSecs(600);
+    site.incidents().setMaintenance({window});
+    site.run(9min);
+    EXPECT_TRUE(withdrawn.contains(down.group));
+    EXPECT_TRUE(shown.empty());
+    site.run(4min);
+    ASSERT_EQ(shown.size(), 1U);
+    EXPECT_EQ(std::pair(shown[0].title, shown[0].kind), std::pair(down.title, Kind::Again));
+}
+
+TEST_F(Desktop, ANoticeIsCorrectedInPlaceBeforeAnUpdateIsDue)
+{
+    AlertedSite large(5);
+    large.run(1min);
+    large.down = {1};
+    large.run(30s);
+    large.down.insert(2);
+    large.run(45s);
+    const std::vector<Notice> &all = large.notices.shown;
+    ASSERT_GE(all.size(), 2U);
+    EXPECT_EQ(std::pair(all[1].group, all[1].kind), std::pair(all[0].group, Kind::Update));
+    EXPECT_TRUE(all[1].title.contains(u"app1 and app2")) << all[1].title.toStdString();
+}
+
+TEST_F(Desktop, WhatEndsAfterTheQuietHoursDidNotComeAndGoInThem)
+{
+    setQuiet(5min);
+    site.odd = 2;
+    site.run(3min);
+    acknowledge(1);
+    site.run(10min);
+    mend();
+    ASSERT_EQ(shown.size(), 1U);
+    EXPECT_EQ(shown[0].kind, Kind::Ended);
+}
+
 TEST_F(Desktop, QuietHoursLetOnlyTheCriticalPassAndTellTheRestAfterwards)
 {
     setQuiet(20min);
