@@ -2081,6 +2081,51 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>DesktopChannel</name>
+    <message>
+        <source>Comes and goes: %1</source>
+        <translation>Tritt wiederholt auf: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>und %n weiteres</numerusform>
+            <numerusform>und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: this computer&apos;s network is back after %2</source>
+        <translation>%1: Das lokale Netzwerk ist nach %2 wieder verfügbar</translation>
+    </message>
+    <message>
+        <source>%1: %2 is back after %3</source>
+        <translation>%1: %2 ist nach %3 wieder da</translation>
+    </message>
+    <message>
+        <source>%1: resolved after %2</source>
+        <translation>%1: nach %2 behoben</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1: %n Problem trat während der Ruhezeit vorübergehend auf</numerusform>
+            <numerusform>%1: %n Probleme traten während der Ruhezeit vorübergehend auf</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still %1</source>
+        <translation>Noch immer: %1</translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1: wird nicht mehr geprüft und besteht vielleicht weiter</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Cluster files (*.json)</source>
@@ -4533,73 +4578,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>here</source>
         <translation>hier</translation>
-    </message>
-</context>
-<context>
-    <name>DesktopChannel</name>
-    <message>
-        <source>Comes and goes: %1</source>
-        <translation>Tritt wiederholt auf: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>und %n weiteres</numerusform>
-            <numerusform>und %n weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems are resolved</source>
-        <translation>
-            <numerusform>%1: %n Problem ist behoben</numerusform>
-            <numerusform>%1: %n Probleme sind behoben</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: this computer&apos;s network is back after %2</source>
-        <translation>%1: Das lokale Netzwerk ist nach %2 wieder verfügbar</translation>
-    </message>
-    <message>
-        <source>%1: %2 is back after %3</source>
-        <translation>%1: %2 ist nach %3 wieder da</translation>
-    </message>
-    <message>
-        <source>%1: resolved after %2</source>
-        <translation>%1: nach %2 behoben</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems came and went during the quiet hours</source>
-        <translation>
-            <numerusform>%1: %n Problem trat während der Ruhezeit vorübergehend auf</numerusform>
-            <numerusform>%1: %n Probleme traten während der Ruhezeit vorübergehend auf</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, held back during the quiet hours: %2</source>
-        <translation>%1, seit der Ruhezeit: %2</translation>
-    </message>
-    <message>
-        <source>Over again:</source>
-        <translation>Inzwischen behoben:</translation>
-    </message>
-    <message>
-        <source>Still %1</source>
-        <translation>Noch immer: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>It comes and goes: %n time(s) so far</source>
-        <translation>
-            <numerusform>Tritt wiederholt auf: bisher %n-mal</numerusform>
-            <numerusform>Tritt wiederholt auf: bisher %n-mal</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: no longer checked, so this may not be over</source>
-        <translation>%1: wird nicht mehr geprüft und besteht vielleicht weiter</translation>
     </message>
 </context>
 <context>

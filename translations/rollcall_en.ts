@@ -43,6 +43,23 @@
     </message>
 </context>
 <context>
+    <name>DesktopChannel</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1: %n problem came and went during the quiet hours</numerusform>
+            <numerusform>%1: %n problems came and went during the quiet hours</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>GuideSections</name>
     <message numerus="yes">
         <source>Path in %n stage(s)</source>
@@ -117,37 +134,6 @@
         <translation>
             <numerusform>%1 · %2 of %n node</numerusform>
             <numerusform>%1 · %2 of %n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>DesktopChannel</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems are resolved</source>
-        <translation>
-            <numerusform>%1: %n problem is resolved</numerusform>
-            <numerusform>%1: %n problems are resolved</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems came and went during the quiet hours</source>
-        <translation>
-            <numerusform>%1: %n problem came and went during the quiet hours</numerusform>
-            <numerusform>%1: %n problems came and went during the quiet hours</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It comes and goes: %n time(s) so far</source>
-        <translation>
-            <numerusform>It comes and goes: once so far</numerusform>
-            <numerusform>It comes and goes: %n times so far</numerusform>
         </translation>
     </message>
 </context>

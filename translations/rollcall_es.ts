@@ -2081,6 +2081,51 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>DesktopChannel</name>
+    <message>
+        <source>Comes and goes: %1</source>
+        <translation>Intermitente: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>y %n más</numerusform>
+            <numerusform>y %n más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: this computer&apos;s network is back after %2</source>
+        <translation>%1: este equipo recuperó la red tras %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 is back after %3</source>
+        <translation>%1: %2 se recuperó tras %3</translation>
+    </message>
+    <message>
+        <source>%1: resolved after %2</source>
+        <translation>%1: resuelto tras %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1: %n problema surgió y se resolvió en el horario de silencio</numerusform>
+            <numerusform>%1: %n problemas surgieron y se resolvieron en el horario de silencio</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still %1</source>
+        <translation>Persiste: %1</translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1: ya no se comprueba, así que el problema puede continuar</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Details</source>
@@ -4533,73 +4578,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
             <numerusform>%1 · %2 de %n nodo</numerusform>
             <numerusform>%1 · %2 de %n nodos</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>DesktopChannel</name>
-    <message>
-        <source>Comes and goes: %1</source>
-        <translation>Intermitente: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>y %n más</numerusform>
-            <numerusform>y %n más</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It comes and goes: %n time(s) so far</source>
-        <translation>
-            <numerusform>Es intermitente: %n vez hasta ahora</numerusform>
-            <numerusform>Es intermitente: %n veces hasta ahora</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems are resolved</source>
-        <translation>
-            <numerusform>%1: %n problema resuelto</numerusform>
-            <numerusform>%1: %n problemas resueltos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: this computer&apos;s network is back after %2</source>
-        <translation>%1: este equipo recuperó la red tras %2</translation>
-    </message>
-    <message>
-        <source>%1: %2 is back after %3</source>
-        <translation>%1: %2 se recuperó tras %3</translation>
-    </message>
-    <message>
-        <source>%1: resolved after %2</source>
-        <translation>%1: resuelto tras %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems came and went during the quiet hours</source>
-        <translation>
-            <numerusform>%1: %n problema surgió y se resolvió en el horario de silencio</numerusform>
-            <numerusform>%1: %n problemas surgieron y se resolvieron en el horario de silencio</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, held back during the quiet hours: %2</source>
-        <translation>%1, retenido en el horario de silencio: %2</translation>
-    </message>
-    <message>
-        <source>Over again:</source>
-        <translation>Ya resuelto:</translation>
-    </message>
-    <message>
-        <source>Still %1</source>
-        <translation>Persiste: %1</translation>
-    </message>
-    <message>
-        <source>%1: no longer checked, so this may not be over</source>
-        <translation>%1: ya no se comprueba, así que el problema puede continuar</translation>
     </message>
 </context>
 <context>

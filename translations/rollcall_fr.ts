@@ -2081,6 +2081,51 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>DesktopChannel</name>
+    <message>
+        <source>Comes and goes: %1</source>
+        <translation>Intermittent&#xa0;: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>et %n autre</numerusform>
+            <numerusform>et %n autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1: this computer&apos;s network is back after %2</source>
+        <translation>%1&#xa0;: le réseau de cet ordinateur est rétabli après %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 is back after %3</source>
+        <translation>%1&#xa0;: %2 est de retour après %3</translation>
+    </message>
+    <message>
+        <source>%1: resolved after %2</source>
+        <translation>%1&#xa0;: résolu après %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1&#xa0;: %n problème apparu puis résolu pendant les heures calmes</numerusform>
+            <numerusform>%1&#xa0;: %n problèmes apparus puis résolus pendant les heures calmes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still %1</source>
+        <translation>Toujours en cours – %1</translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1&#xa0;: vérification impossible, le problème persiste peut-être</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Details</source>
@@ -4533,73 +4578,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
             <numerusform>%1 · %2 sur %n nœud</numerusform>
             <numerusform>%1 · %2 sur %n nœuds</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>DesktopChannel</name>
-    <message>
-        <source>Comes and goes: %1</source>
-        <translation>Intermittent&#xa0;: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>et %n autre</numerusform>
-            <numerusform>et %n autres</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It comes and goes: %n time(s) so far</source>
-        <translation>
-            <numerusform>Problème intermittent&#xa0;: %n fois jusqu’ici</numerusform>
-            <numerusform>Problème intermittent&#xa0;: %n fois jusqu’ici</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems are resolved</source>
-        <translation>
-            <numerusform>%1&#xa0;: %n problème résolu</numerusform>
-            <numerusform>%1&#xa0;: %n problèmes résolus</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: this computer&apos;s network is back after %2</source>
-        <translation>%1&#xa0;: le réseau de cet ordinateur est rétabli après %2</translation>
-    </message>
-    <message>
-        <source>%1: %2 is back after %3</source>
-        <translation>%1&#xa0;: %2 est de retour après %3</translation>
-    </message>
-    <message>
-        <source>%1: resolved after %2</source>
-        <translation>%1&#xa0;: résolu après %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems came and went during the quiet hours</source>
-        <translation>
-            <numerusform>%1&#xa0;: %n problème apparu puis résolu pendant les heures calmes</numerusform>
-            <numerusform>%1&#xa0;: %n problèmes apparus puis résolus pendant les heures calmes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, held back during the quiet hours: %2</source>
-        <translation>%1, différé pendant les heures calmes&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Over again:</source>
-        <translation>Déjà terminé&#xa0;:</translation>
-    </message>
-    <message>
-        <source>Still %1</source>
-        <translation>Toujours en cours – %1</translation>
-    </message>
-    <message>
-        <source>%1: no longer checked, so this may not be over</source>
-        <translation>%1&#xa0;: vérification impossible, le problème persiste peut-être</translation>
     </message>
 </context>
 <context>

@@ -2076,6 +2076,49 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>DesktopChannel</name>
+    <message>
+        <source>Comes and goes: %1</source>
+        <translation>断続的に発生: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>ほか%n件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: this computer&apos;s network is back after %2</source>
+        <translation>%1: この端末のネットワークが%2後に復旧しました</translation>
+    </message>
+    <message>
+        <source>%1: %2 is back after %3</source>
+        <translation>%1: %2が%3後に復旧しました</translation>
+    </message>
+    <message>
+        <source>%1: resolved after %2</source>
+        <translation>%1: %2後に解消しました</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1: 通知休止時間中に%n件の問題が発生し、解消しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Still %1</source>
+        <translation>継続中: %1</translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1: 確認できなくなったため、問題が続いている可能性があります</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Details</source>
@@ -4519,69 +4562,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>
             <numerusform>%1 · %nノード中%2台</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>DesktopChannel</name>
-    <message>
-        <source>Comes and goes: %1</source>
-        <translation>断続的に発生: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>ほか%n件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It comes and goes: %n time(s) so far</source>
-        <translation>
-            <numerusform>断続的に発生しています（これまでに%n回）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems are resolved</source>
-        <translation>
-            <numerusform>%1: %n件の問題が解消しました</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: this computer&apos;s network is back after %2</source>
-        <translation>%1: この端末のネットワークが%2後に復旧しました</translation>
-    </message>
-    <message>
-        <source>%1: %2 is back after %3</source>
-        <translation>%1: %2が%3後に復旧しました</translation>
-    </message>
-    <message>
-        <source>%1: resolved after %2</source>
-        <translation>%1: %2後に解消しました</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %n problems came and went during the quiet hours</source>
-        <translation>
-            <numerusform>%1: 通知休止時間中に%n件の問題が発生し、解消しました</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, held back during the quiet hours: %2</source>
-        <translation>%1（通知休止時間中に保留）: %2</translation>
-    </message>
-    <message>
-        <source>Over again:</source>
-        <translation>解消済み:</translation>
-    </message>
-    <message>
-        <source>Still %1</source>
-        <translation>継続中: %1</translation>
-    </message>
-    <message>
-        <source>%1: no longer checked, so this may not be over</source>
-        <translation>%1: 確認できなくなったため、問題が続いている可能性があります</translation>
     </message>
 </context>
 <context>

@@ -172,13 +172,19 @@ public:
     }
 
 private:
+    /// In a watch, one missed answer does not take a node away.
+    bool hasMissedOnce(const Reachability &way) const
+    {
+        return m_state.confirmed && way.kind == Reachability::Kind::Doubtful;
+    }
+
     void count(const TargetFacts &facts)
     {
         ++m_serving;
         const Reachability &reachability = facts.reachability;
         // A proxy passes a refused connection on to the next node, but waits for one that hangs, and trusts a stranger.
         m_mayLoseRequests |= reachability.isLive() ? !isUrlWell(facts) : reachability.failure == NetFailure::Timeout;
-        if (!reachability.isLive()) {
+        if (!reachability.isLive() && !hasMissedOnce(reachability)) {
             ++m_away;
             m_awayAt = std::max(m_awayAt, reachability.silentSince);
             m_refusing += reachability.failure == NetFailure::Refused ? 1 : 0;
@@ -263,7 +269,7 @@ private:
             const Reachability &way = each->facts.reachability;
             const bool isShut =
                 way.failure == NetFailure::Refused || isAcceptingInSilence(way) || isBehindDeadEnd(each->facts);
-            return countsForUsers(*m_state.file, each->id) && !isShut;
+            return countsForUsers(*m_state.file, each->id) && (!isShut || hasMissedOnce(way));
         };
         const auto isOfAway = [this](const Finding &each) {
             const bool isOfAnswer = familyOf(each.code) == Family::Nodes || familyOf(each.code) == Family::Answers ||

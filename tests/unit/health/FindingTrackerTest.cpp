@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What people are told: a sentence stands until the facts change, and changes in one step.
 #include "Bench.h"
+#include "diagnosis/UserImpact.h"
 
 using namespace rollcall;
 using namespace rollcall::test;
@@ -70,6 +71,26 @@ TEST(FindingTracker, TilesShowWhatIsNotConfirmedYet)
         EXPECT_EQ(bench.lastTold->target(bench.id(node)).state, State::Warning) << node;
         EXPECT_EQ(bench.lastTold->confirmedState(bench.id(node)), State::Ok) << node;
     }
+}
+
+TEST(FindingTracker, ASingleFailureMakesNoOutageOfAnotherFault)
+{
+    Bench bench(1);
+    HealthFact health;
+    health.healthy = false;
+    health.isDeep = true;
+    health.components = {{u"database"_s, true, {}}, {u"filestore"_s, false, {}}};
+    bench.ping(1);
+    bench.answer(1, u"ping.enhanced"_s, {health});
+    ASSERT_TRUE(bench.told().contains(u"file store"));
+    bench.at(15);
+    bench.fail(1, NetFailure::Refused);
+    bench.told();
+    EXPECT_NE(userImpactOf(*bench.lastTold).level, UserImpact::Level::Outage);
+    bench.at(30);
+    bench.fail(1, NetFailure::Refused);
+    bench.told();
+    EXPECT_EQ(userImpactOf(*bench.lastTold).level, UserImpact::Level::Outage);
 }
 
 TEST_F(Told, ASingleLateAnswerChangesNothing)
