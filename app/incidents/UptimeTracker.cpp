@@ -23,7 +23,10 @@ std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnou
 {
     const UserImpact impact = userImpactOf(state);
     const auto answers = [](const TargetStatePtr &each) {
-        return (each->settings.isNode() || each->settings.isProxy) && each->facts.reachability.isLive();
+        const Reachability &way = each->facts.reachability;
+        const bool mayAnswer =
+            way.isLive() || way.kind == Reachability::Kind::Doubtful; // one miss ends no watched time
+        return (each->settings.isNode() || each->settings.isProxy) && mayAnswer;
     };
     if (!impact.isFelt() && std::ranges::none_of(state.targets, answers))
         return std::nullopt;

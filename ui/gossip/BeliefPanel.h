@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/wording/Wording.h"
 #include "ui/models/BeliefModel.h"
 #include "ui/panels/CardLine.h"
 #include "ui/parts/Card.h"
