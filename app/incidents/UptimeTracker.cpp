@@ -22,10 +22,11 @@ bool hasAnnouncedDowntime(const ClusterState &state)
 std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnounced)
 {
     const UserImpact impact = userImpactOf(state);
-    const auto answers = [](const TargetStatePtr &each) {
+    const auto answers = [&state](const TargetStatePtr &each) {
         const Reachability &way = each->facts.reachability;
-        const bool mayAnswer =
-            way.isLive() || way.kind == Reachability::Kind::Doubtful; // one miss ends no watched time
+        const bool hasMissedOnce =
+            way.kind == Reachability::Kind::Doubtful && state.confirmedState(each->id) != State::Unknown;
+        const bool mayAnswer = way.isLive() || hasMissedOnce;
         return (each->settings.isNode() || each->settings.isProxy) && mayAnswer;
     };
     if (!impact.isFelt() && std::ranges::none_of(state.targets, answers))
