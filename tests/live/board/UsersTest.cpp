@@ -137,7 +137,7 @@ TEST_F(UsersTest, TheHeaderDoesNotSayHealthyWhileAProblemIsUnconfirmed)
     watched.runUntil(20s, [] { return false; });
     ASSERT_TRUE(watched.demo.inject(u"gossip-alone"_s).ok());
     ASSERT_TRUE(watched.runUntil(1min, [&watched] {
-        return watched.state().state == State::Ok && watched.snapshot()->state >= State::Warning;
+        return watched.state().confirmedState() == State::Ok && watched.snapshot()->state >= State::Warning;
     }));
     const ClusterKey key = fixtures.add(ClusterFixture(u"production"_s, 3, clock), scratch.filePath(u"chat.json"_s));
     open(fixtures);
