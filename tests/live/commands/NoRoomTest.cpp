@@ -132,7 +132,7 @@ TEST(NoRoom, TheGuideSaysWhatItCannotStoreAndCatchesUp)
 {
     SmallDisk::run([](const SmallDisk &disk) {
         WatchedDemo watched(2, false);
-        ASSERT_TRUE(watched.runUntil(2min, [&] { return watched.state().state == State::Ok; }));
+        ASSERT_TRUE(watched.runUntil(2min, [&] { return watched.state().confirmedState() == State::Ok; }));
         const auto state = std::make_shared<ClusterState>(*watched.snapshot());
         const RolloutSession::Cluster cluster{.state = [state] { return ClusterStatePtr(state); },
                                               .expect = [](const PlannedWork &) {},
