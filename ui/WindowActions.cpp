@@ -54,8 +54,7 @@ void WindowActions::makeFile()
         connect(add(menu, u"new"_s, tr("&New Cluster…"), {QKeySequence::New}), &QAction::triggered, &m_window.files(),
                 &FileOpener::newCluster);
     }
-    QAction *open =
-        add(menu, u"open"_s, tr("&Open…"), {QKeySequence::Open, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)});
+    QAction *open = add(menu, u"open"_s, tr("&Open…"), {QKeySequence::Open});
     open->setWhatsThis(tr("cluster file, recording, bundle, support packet, log"));
     connect(open, &QAction::triggered, &m_window.files(), &FileOpener::askOpenFile);
     if (opensClusters) {

@@ -92,9 +92,8 @@ bool QueueFile::takeTurn()
     constexpr int MostStillVisits = 7;
     const QString path = m_path + u".lock"_s;
     QDir().mkpath(QFileInfo(path).path());
-    // 0.3.0 leaves its lock empty, and would not notice losing it.
     const qint64 pulse = QFileInfo(path).size();
-    m_stillVisits = std::exchange(m_pulse, pulse) == pulse && pulse > 0 ? m_stillVisits + 1 : 0;
+    m_stillVisits = std::exchange(m_pulse, pulse) == pulse ? m_stillVisits + 1 : 0;
     if (m_stillVisits >= MostStillVisits)
         QFile::remove(path);
     Result<std::unique_ptr<FileLock>> lock = FileLock::take(path);

@@ -108,7 +108,6 @@ Result<void> TrustCommand::start()
         m_wanted.push_back(agreementOn(*recorder));
     std::vector<Agreement> awaited = m_wanted;
     std::erase_if(awaited, [this](const Agreement &agreement) { return m_agreements.covers(agreement); });
-    keepFormerAgreement(awaited);
     m_question = TrustQuestion::ask(awaited, m_agreements, m_invocation, m_terminal, [this](bool isAgreed) {
         if (isAgreed && !m_question->isStored())
             Q_EMIT finished(ExitUnknown);
@@ -126,25 +125,6 @@ Result<void> TrustCommand::start()
     }
     QTimer::singleShot(0, this, &TrustCommand::checkSecrets);
     return {};
-}
-
-/// Earlier releases ran only `history` on a recorder. A script that had agreed to all must neither be asked nor fail.
-void TrustCommand::keepFormerAgreement(std::vector<Agreement> &awaited)
-{
-    const std::optional<RecorderSettings> &recorder = m_file.extras->recorder;
-    if (!recorder || awaited != std::vector{agreementOn(*recorder)})
-        return;
-    const Agreement former = agreementOn(*recorder, recorderCommand(*recorder, u"TIME"_s, u"TIME"_s));
-    if (!m_agreements.covers(former))
-        return;
-    if ((hasTerminal() && !m_invocation.isJson) || !m_agreements.agree(awaited)) {
-        m_wanted.back() = former;
-        if (!m_invocation.isQuiet)
-            complain(
-                m_terminal.errors,
-                u"the recorder is only asked for its history; to share planned work too, agree in Setup or add --json"_s);
-    }
-    awaited.clear();
 }
 
 void TrustCommand::checkSecrets()

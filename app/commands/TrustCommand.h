@@ -24,7 +24,6 @@ public:
     void interrupt() override;
 
 private:
-    void keepFormerAgreement(std::vector<Agreement> &awaited);
     void checkSecrets();
     void finish(bool isAgreed);
 

@@ -48,8 +48,7 @@ bool HistoryHandover::Pulse::feel(const QString &path)
 {
     const bool isHeld = isLockHeld(path);
     const qint64 now = isHeld ? QFileInfo(path).size() : 0;
-    // Earlier releases leave the file empty, and may not notice losing the history.
-    stillLooks = std::exchange(size, now) == now && now > 0 ? stillLooks + 1 : 0;
+    stillLooks = std::exchange(size, now) == now && isHeld ? stillLooks + 1 : 0;
     return isHeld;
 }
 

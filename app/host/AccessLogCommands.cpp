@@ -19,8 +19,7 @@ HostMachine accessLogMachineOf(const ClusterFile &file)
     return machine;
 }
 
-static std::vector<HostCommand> logCommandsIn(QStringView key, const ClusterFile &file,
-                                              const QMap<QString, QString> &values)
+std::vector<HostCommand> accessLogCommands(const ClusterFile &file, const QMap<QString, QString> &values)
 {
     static const auto sources = builtInData(u"proxies/logs"_s);
     if (accessLogMachineOf(file).login.isEmpty())
@@ -35,7 +34,7 @@ static std::vector<HostCommand> logCommandsIn(QStringView key, const ClusterFile
     };
     std::vector<HostCommand> commands;
     for (const auto &[source, json] : sources) {
-        const QJsonObject lines = json[key].toObject();
+        const QJsonObject lines = json[u"commands"].toObject();
         for (const QString &name : lines.keys()) {
             const QString text =
                 lines[name].toVariant().toStringList().join(u"; ").replace("{withoutSecrets}"_L1, nginxSecretFilter());
@@ -45,25 +44,6 @@ static std::vector<HostCommand> logCommandsIn(QStringView key, const ClusterFile
                                 .asRoot = text.contains("{sudo}"_L1) ? filled(text, u"sudo -n "_s, values) : QString(),
                                 .shown = u"[automatic] "_s + filled(text, u"[sudo -n] "_s, {})});
         }
-    }
-    return commands;
-}
-
-std::vector<HostCommand> accessLogCommands(const ClusterFile &file, const QMap<QString, QString> &values)
-{
-    return logCommandsIn(u"commands", file, values);
-}
-
-std::vector<HostCommand>
-agreedAccessLogCommands(const ClusterFile &file,
-                        const std::function<bool(const HostMachine &, const HostCommand &)> &isAgreed)
-{
-    std::vector<HostCommand> commands = accessLogCommands(file);
-    const HostMachine machine = accessLogMachineOf(file);
-    for (const HostCommand &former : logCommandsIn(u"former", file, {})) {
-        const auto present = std::ranges::find(commands, former.name, &HostCommand::name);
-        if (isAgreed && present != commands.end() && !isAgreed(machine, *present) && isAgreed(machine, former))
-            *present = former;
     }
     return commands;
 }

@@ -4,8 +4,6 @@
 
 #include "host/HostCommand.h"
 
-#include <functional>
-
 namespace rollcall {
 
 /// That of `ssh.proxy`, else that of a single node. No login: the access log is not read over ssh.
@@ -17,9 +15,5 @@ inline constexpr QLatin1StringView AccessLogSearch{"find-"};
 /// The commands of `resources/proxies/logs/`. `values` are those that change between readings or come from the host;
 /// what people agree to shows their names instead.
 std::vector<HostCommand> accessLogCommands(const ClusterFile &file, const QMap<QString, QString> &values = {});
-/// The same, but where only the form of an earlier release is agreed to, that form.
-std::vector<HostCommand>
-agreedAccessLogCommands(const ClusterFile &file,
-                        const std::function<bool(const HostMachine &, const HostCommand &)> &isAgreed);
 
 } // namespace rollcall

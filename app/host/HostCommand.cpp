@@ -462,16 +462,6 @@ HostCommand databaseCommand(const HostMachine &machine, const QString &database,
     return command;
 }
 
-std::vector<HostCommand> formerCommands(const HostMachine &machine)
-{
-    CommandList list(machine);
-    list.add(InspectionPrefix + u"memory-kills"_s, u"processes that were killed for lack of memory"_s,
-             uR"(k=$({sudo}journalctl -k -n 2000 -q --no-pager -o short-unix) && [ -n "$k" ] && date +%s && )"
-             uR"(echo "$k" | grep "Killed process" | tail -n 1)"_s)
-        .shown.prepend(u"[automatic] "_s);
-    return list.take();
-}
-
 QString hostPreamble()
 {
     // At the first level below sshd, each bash reads ~/.bashrc again, which may outlast the time limit of a probe.

@@ -85,9 +85,6 @@ std::vector<HostMachine> databaseMachines(const ClusterFile &file);
 /// container. In a running one, psql's output and errors follow, and then `Status=NUMBER`.
 HostCommand databaseCommand(const HostMachine &machine, const QString &database, const QString &statements = {});
 
-/// As an earlier release had them. Each runs in place of its namesake for as long as only it is agreed.
-std::vector<HostCommand> formerCommands(const HostMachine &machine);
-
 /// What a shell does first, so that tools are found, start at once and speak English.
 QString hostPreamble();
 

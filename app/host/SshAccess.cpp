@@ -25,11 +25,6 @@ std::unique_ptr<HostCollection> SshAccess::collect(const HostMachine &machine, c
         std::ranges::copy(inspectionCommands(machine), std::back_inserter(commands));
         std::erase_if(commands, [&names](const HostCommand &command) { return !names.contains(command.name); });
     }
-    for (const HostCommand &former : formerCommands(machine)) {
-        const auto present = std::ranges::find(commands, former.name, &HostCommand::name);
-        if (present != commands.end() && !m_isAgreed(machine, *present) && m_isAgreed(machine, former))
-            *present = former;
-    }
     return prepare(machine, std::move(commands));
 }
 

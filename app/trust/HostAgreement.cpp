@@ -28,7 +28,7 @@ Destination destinationOf(const HostMachine &machine)
 }
 
 /// These only refine what the others read. They need consent too, but are not worth a question of their own.
-std::set<QString> optionalCommands(const ClusterFile &file, const Agreements &agreed, bool needsInstallation)
+std::set<QString> optionalCommands(const ClusterFile &file, bool needsInstallation)
 {
     std::set<QString> shown;
     for (const HostMachine &machine : machinesWithSsh(file)) {
@@ -43,9 +43,8 @@ std::set<QString> optionalCommands(const ClusterFile &file, const Agreements &ag
                 shown.insert(command.shown);
         }
     }
-    const std::vector<HostCommand> usable = agreedAccessLogCommands(file, agreedCommands(agreed));
-    for (const HostCommand &command : accessLogCommands(file)) {
-        if (!file.extras->accessLog.isNamed() || std::ranges::count(usable, command.shown, &HostCommand::shown) == 0)
+    if (!file.extras->accessLog.isNamed()) {
+        for (const HostCommand &command : accessLogCommands(file))
             shown.insert(command.shown);
     }
     return shown;
@@ -144,7 +143,7 @@ std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)
 std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agreements &agreed, bool needsInstallation)
 {
     std::vector<Agreement> awaited;
-    const std::set<QString> optional = optionalCommands(file, agreed, needsInstallation);
+    const std::set<QString> optional = optionalCommands(file, needsInstallation);
     for (const Agreement &all : hostAgreementsFor(file)) {
         QStringList commands = all.name.split(u'\n');
         commands.removeIf([&](const QString &command) { return agreed.covers({all.kind, command, all.to}); });

@@ -126,16 +126,6 @@ void removeLeftOvers(const ClusterFile &file, const QString &folder, const QStri
     }
 }
 
-/// Where version 0.1 writes, which may be running beside this one.
-QString formerFolder()
-{
-    const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
-    if (QDir::isAbsolutePath(runtime))
-        return runtime + u"/rollcall/work"_s;
-    const QString state = qEnvironmentVariable("XDG_STATE_HOME");
-    return (QDir::isAbsolutePath(state) ? state : QString(QDir::homePath() + u"/.local/state"_s)) + u"/rollcall/work"_s;
-}
-
 Error unwritable(const QString &path)
 {
     return {u"work.unwritable"_s, u"%1 cannot be written: %2"_s.arg(path, qt_error_string(errno))};
@@ -207,7 +197,7 @@ Result<void> OngoingWork::update(const PlannedWork &expectations, const QJsonObj
 std::vector<OngoingWork::Author> OngoingWork::authors(const ClusterFile &file, const QString &folder)
 {
     std::vector<Author> found;
-    const QFileInfoList files = filesIn(folder) + filesIn(folder == usualFolder() ? formerFolder() : QString());
+    const QFileInfoList files = filesIn(folder);
     if (files.isEmpty())
         return found;
     const QMap<QString, QString> names = namesOf(file);

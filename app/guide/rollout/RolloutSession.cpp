@@ -9,10 +9,10 @@
 #include "guide/run/Unlocking.h"
 #include "guide/soak/Comparison.h"
 #include "health/state/EvidenceJson.h"
+#include "platform/FileLock.h"
 
 #include <QDir>
 #include <QFile>
-#include <QLockFile>
 #include <QPointer>
 #include <QScopedValueRollback>
 
@@ -48,9 +48,10 @@ Result<std::unique_ptr<RolloutSession>> RolloutSession::open(Cluster cluster, Cl
     settings.redact = cluster.withoutSecrets;
     const ClusterStatePtr state = cluster.state();
     // Held until the work is published, so that of two that start together, one finds the other.
-    QLockFile starting(options.workFolder + u"/starting.lock"_s);
-    if (!options.workFolder.isEmpty() && QDir().mkpath(options.workFolder) &&
-        !starting.tryLock(std::chrono::seconds(3)) && starting.error() == QLockFile::LockFailedError)
+    Result<std::unique_ptr<FileLock>> starting = Error();
+    if (!options.workFolder.isEmpty() && QDir().mkpath(options.workFolder))
+        starting = FileLock::take(options.workFolder + u"/starting.lock"_s, std::chrono::seconds(3));
+    if (!starting && starting.error().code == FileLock::Held)
         return Error{u"rollout.other_procedure"_s, u"another procedure is just being started; try again"_s};
     if (const std::optional<Error> conflict = conflictOf(options, *state->file, clock.utc()))
         return *conflict;

@@ -42,22 +42,6 @@ QByteArray onlyCertificates(const QByteArray &content)
     return kept.isEmpty() ? QSslCertificate(content, QSsl::Der).toPem() : kept;
 }
 
-/// Returns whether there were any.
-bool removeProjectKeys(ClusterFile &file)
-{
-    bool hadKeys = false;
-    const auto remove = [&hadKeys](std::optional<InstallSettings> &install) {
-        if (!install)
-            return;
-        hadKeys = hadKeys || !install->composeProject.isEmpty() || !install->composeEnvFile.isEmpty();
-        install->composeProject = install->composeEnvFile = QString();
-    };
-    remove(file.install);
-    for (Node &node : file.nodes)
-        remove(node.install);
-    return hadKeys;
-}
-
 } // namespace
 
 RecorderCopy::RecorderCopy(const SetupMeans &means, ClusterFile file, bool isLocal)
@@ -142,7 +126,7 @@ QString RecorderCopy::digest() const
     return QString::fromLatin1(digest.toHex()) + (mayLogIn() ? "+"_L1 : "-"_L1);
 }
 
-RecorderCopy::Adapted RecorderCopy::adaptedTo(const QVersionNumber &version, const QString &folder) const
+RecorderCopy::Adapted RecorderCopy::adaptedTo(const QString &folder) const
 {
     Adapted adapted{m_file};
     ClusterFile &file = adapted.file;
@@ -151,18 +135,13 @@ RecorderCopy::Adapted RecorderCopy::adaptedTo(const QVersionNumber &version, con
     const auto isReadOverSsh = [&file](const DatabaseServer &each) {
         return !each.service.isEmpty() && !file.database.login;
     };
-    // An older recorder refuses these keys, and without them it would look for another project's containers.
-    const bool lacksProject = !m_isLocal && version < QVersionNumber(0, 7) && removeProjectKeys(file);
-    if (lacksProject || !mayLogIn()) {
+    if (!mayLogIn()) {
         for (Node &node : file.nodes)
             node.ssh.reset();
         file.ssh = {};
         std::erase_if(file.database.servers, isReadOverSsh);
         file.extras->accessLog = {};
-        adapted.notes
-            << (lacksProject
-                    ? tr("Until you upgrade the recorder, it does not log in to the hosts.")
-                    : tr("The recorder will not log in to the hosts, because you have not agreed to that here."));
+        adapted.notes << tr("The recorder will not log in to the hosts, because you have not agreed to that here.");
     }
     if (!machinesWithSsh(file).empty() || !file.jumpHost.isEmpty())
         adapted.notes << tr(
@@ -172,23 +151,7 @@ RecorderCopy::Adapted RecorderCopy::adaptedTo(const QVersionNumber &version, con
     if (file.kubernetes)
         adapted.notes << tr("Your login to Kubernetes is not copied. The recorder needs its own context “%1”.")
                              .arg(file.kubernetes->context);
-    if (version < QVersionNumber(0, 6)) { // it would refuse a file with these keys
-        if (std::erase_if(file.database.servers, isReadOverSsh) > 0)
-            adapted.notes << tr("Until you upgrade the recorder, it does not read the database in its container.");
-        for (std::size_t i = 0; i < file.database.servers.size(); ++i) {
-            DatabaseServer &server = file.database.servers[i];
-            if (server.host.isEmpty())
-                server.host = file.settings(file.databaseId(i)).url.host();
-            server.service.clear();
-        }
-        file.proxy.values.remove(QStringLiteral("containerName"));
-    }
-    AccessLogSettings &log = file.extras->accessLog;
-    if (version < QVersionNumber(0, 5)) {
-        log = {};
-        adapted.notes << tr(
-            "Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.");
-    } else if (!log.file.isEmpty()) {
+    if (AccessLogSettings &log = file.extras->accessLog; !log.file.isEmpty()) {
         log = {.enabled = false};
         adapted.notes << tr("The recorder cannot read the access log, which is on this computer.");
     }

@@ -40,7 +40,7 @@ public:
     /// Changes with the file, a secret, a certificate, or the consent to ssh.
     QString digest() const;
     /// For a recorder with this release, which keeps the items in `folder`.
-    Adapted adaptedTo(const QVersionNumber &version, const QString &folder) const;
+    Adapted adaptedTo(const QString &folder) const;
 
 Q_SIGNALS:
     /// Never from within the constructor.

@@ -81,7 +81,7 @@ QString RecorderMachine::obstacleIn(const Answers &answers, const QVersionNumber
         return tr("A service cannot have this name. Try “%1”.").arg(serviceName(m_place.name));
     if (version.isNull())
         return tr("Rollcall is not installed there, or does not start.");
-    if (version < QVersionNumber(0, 4))
+    if (version < QVersionNumber(0, 7))
         return tr("Rollcall %1 is too old for this. Upgrade it there first.").arg(version.toString());
     if (!answers.contains(u"systemd"_s))
         return tr("systemd runs no services for %1 there.").arg(answers.value(u"user"_s));
@@ -142,7 +142,7 @@ QString RecorderMachine::nodeBeside(const RecorderSurvey &survey, const ClusterS
 
 void RecorderMachine::prepare(const RecorderSurvey &survey, const RecorderCopy &copy, const Done<void> &done)
 {
-    const ClusterFile file = copy.adaptedTo(survey.version, survey.secrets).file;
+    const ClusterFile file = copy.adaptedTo(survey.secrets).file;
     QByteArray commands = "unpack() {\n";
     const auto put = [&commands](const QString &name, const QByteArray &content) {
         commands += "put " + name.toUtf8() + ' ' + content.toBase64() + '\n';

@@ -125,7 +125,7 @@ void AccessLogReader::read(const QString &, Visit &visit)
 void AccessLogReader::search()
 {
     m_searchedAt = m_clock.now();
-    std::vector<HostCommand> commands = agreedAccessLogCommands(*m_file, m_runner.isAgreed());
+    std::vector<HostCommand> commands = accessLogCommands(*m_file);
     if (commands.empty()) {
         m_places = accessLogPlaces(*m_file, {});
         return readPlace();

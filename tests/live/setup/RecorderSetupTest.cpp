@@ -228,7 +228,10 @@ TEST_F(RecorderSetupTest, AMachineThatCannotRecordIsLeftAlone)
     QFile::setPermissions(program, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     enterLogin();
     ASSERT_TRUE(says(recorder(), u"not installed there"_s));
-    ASSERT_TRUE(saveFile(program, "#!/bin/sh\necho rollcall 0.4.0; echo unknown key >&2; exit 3"));
+    ASSERT_TRUE(saveFile(program, "#!/bin/sh\necho rollcall 0.6.0"));
+    ASSERT_TRUE(choose(u"again"_s));
+    ASSERT_TRUE(says(recorder(), u"0.6.0 is too old"_s));
+    ASSERT_TRUE(saveFile(program, "#!/bin/sh\necho rollcall 0.7.0; echo unknown key >&2; exit 3"));
     ASSERT_TRUE(choose(u"again"_s) && choose(u"prepare"_s));
     EXPECT_TRUE(says(recorder(), u"may need an upgrade: unknown key"_s));
     write(recorder(), u"page"_s, "/nowhere/status.html");
@@ -238,7 +241,7 @@ TEST_F(RecorderSetupTest, AMachineThatCannotRecordIsLeftAlone)
     EXPECT_FALSE(saved().extras->recorder);
 }
 
-TEST_F(RecorderSetupTest, ADatabaseInAContainerNeedsSshAndARecorderThatKnowsIt)
+TEST_F(RecorderSetupTest, ADatabaseInAContainerNeedsSsh)
 {
     ClusterFile file = saved();
     file.install = InstallSettings{.composeFiles = {u"/opt/chat/compose.yml"_s}};
@@ -246,11 +249,9 @@ TEST_F(RecorderSetupTest, ADatabaseInAContainerNeedsSshAndARecorderThatKnowsIt)
     file.database = {.servers = {{.name = u"db1"_s, .host = {}, .service = u"postgres"_s}}};
     file.proxy.values.insert(u"containerName"_s, u"web"_s);
     agreements.agreeForThisRun(agreementsFor(file));
-    EXPECT_TRUE(copyOf(file)->adaptedTo({0, 6}, {}).file.database.servers.empty());
+    EXPECT_TRUE(copyOf(file)->adaptedTo({}).file.database.servers.empty());
     agreements.agreeForThisRun(hostAgreementsFor(file));
-    EXPECT_EQ(copyOf(file)->adaptedTo({0, 6}, {}).file.database, file.database);
-    const QByteArray older = copyOf(file)->adaptedTo({0, 5}, {}).file.toJson();
-    EXPECT_FALSE(older.contains("\"service\"") || older.contains("containerName")) << older.toStdString();
+    EXPECT_EQ(copyOf(file)->adaptedTo({}).file.database, file.database);
 }
 
 TEST_F(RecorderSetupTest, OnlyWhatWasAgreedIsCopiedAndNoSshKey)
@@ -267,12 +268,12 @@ TEST_F(RecorderSetupTest, OnlyWhatWasAgreedIsCopiedAndNoSshKey)
 
     agreements.agreeForThisRun(agreementsFor(file));
     const auto copy = copyOf(file);
-    const ClusterFile there = copy->adaptedTo({0, 5}, {}).file;
+    const ClusterFile there = copy->adaptedTo({}).file;
     EXPECT_EQ(copy->items().at(there.tls.caFile.mid(1)).content.reveal(), identity.certificate);
     EXPECT_TRUE(copy->items().at(there.tls.clientCertificate.mid(1)).content.reveal().contains(identity.key));
     EXPECT_FALSE(there.nodes[0].ssh);
     agreements.agreeForThisRun(hostAgreementsFor(file));
-    EXPECT_TRUE(copy->adaptedTo({0, 5}, {}).file.nodes[0].ssh);
+    EXPECT_TRUE(copy->adaptedTo({}).file.nodes[0].ssh);
 
     file.tls.clientCertificate = sshd.path(u"person"_s);
     agreements.agreeForThisRun(agreementsFor(file));

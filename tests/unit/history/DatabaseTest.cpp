@@ -3,7 +3,6 @@
 #include "history/Database.h"
 
 #include <QFile>
-#include <QLockFile>
 #include <QSqlQuery>
 #include <QTemporaryDir>
 #include <QVariant>
@@ -75,18 +74,6 @@ TEST(Database, NothingThatAKilledWriterLeftHoldsUpTheNext)
         ASSERT_TRUE(opened.ok());
         EXPECT_EQ(opened.value()->trouble(), StoreTrouble::None) << left;
     }
-}
-
-TEST(Database, RespectsTheLockOfAnOlderVersionThatStillRuns)
-{
-    const QTemporaryDir folder;
-    const QString path = folder.filePath(u"h.sqlite"_s);
-    ASSERT_TRUE(Database::open(path, schemaOf(1), Database::Mode::Write).ok());
-    QLockFile older(path + u".lock"_s);
-    ASSERT_TRUE(older.tryLock(0));
-    const auto opened = Database::open(path, schemaOf(1), Database::Mode::Write);
-    ASSERT_TRUE(opened.ok());
-    EXPECT_EQ(opened.value()->trouble(), StoreTrouble::Locked);
 }
 
 TEST(Database, NamesALockFileThatItCannotUse)

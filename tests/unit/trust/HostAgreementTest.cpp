@@ -111,25 +111,6 @@ TEST(HostAgreement, SettingsAndMoreLogsDoNotAskAgain)
     EXPECT_THAT(awaitedHostAgreements(file, agreements), IsEmpty());
 }
 
-TEST(HostAgreement, AReleasedCommandRunsUntilItsSuccessorIsAgreed)
-{
-    const HostMachine machine = machineOf(fileWith(R"("ssh": "mm@app1")").settings(TargetId{0}), {});
-    Agreement released = agreementOn(machine);
-    released.name =
-        uR"([automatic] k=$([sudo -n] journalctl -k -n 2000 -q --no-pager -o short-unix) && [ -n "$k" ] && )"
-        uR"(date +%s && echo "$k" | grep "Killed process" | tail -n 1)"_s;
-    Agreements agreements;
-    test::FakeClock clock;
-    SshAccess access(clock, agreedCommands(agreements));
-    for (const auto &[agreement, option] :
-         {std::pair(released, u"-k"_s), std::pair(agreementOn(machine), u"--since"_s)}) {
-        agreements.agreeForThisRun({agreement});
-        const HostCommand chosen = access.collect(machine, {u"inspect-memory-kills"_s})->commands().at(0);
-        EXPECT_TRUE(chosen.shell.contains(option));
-        EXPECT_TRUE(agreedCommands(agreements)(machine, chosen));
-    }
-}
-
 TEST(HostAgreement, IsOnlyNeededWhereTheFileAllowsSsh)
 {
     EXPECT_THAT(hostAgreementsFor(fileWith(R"("ssh": false)")), IsEmpty());

@@ -189,7 +189,7 @@ void RecorderForm::review()
                "each channel."));
     if (!m_survey.lingers)
         addLine(tr("It also turns on lingering, so that the services of %1 run without a login.").arg(m_survey.user));
-    const RecorderCopy::Adapted adapted = m_copy->adaptedTo(m_survey.version, m_survey.secrets);
+    const RecorderCopy::Adapted adapted = m_copy->adaptedTo(m_survey.secrets);
     if (!adapted.newCommands.isEmpty()) {
         addLine(tr("The recorder may also run these read-only commands on the hosts:"));
         m_lines->addWidget(newCode(words::visible(asReadableLines(adapted.newCommands.join(u"\n\n")))));
@@ -248,7 +248,7 @@ void RecorderForm::verify()
 {
     using Lines = std::vector<RecorderMachine::Line>;
     showBusy(tr("Checking from there…"));
-    m_machine->verify(m_copy->adaptedTo(m_survey.version, m_survey.secrets).file, [this](const Result<Lines> &result) {
+    m_machine->verify(m_copy->adaptedTo(m_survey.secrets).file, [this](const Result<Lines> &result) {
         beginStep(false);
         for (const auto &line :
              result ? result.value() : Lines{{ConnectionReport::Mark::Failed, result.error().message}}) {
