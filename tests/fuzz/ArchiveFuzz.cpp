@@ -5,6 +5,8 @@
 #include "bundle/archive/ZipArchive.h"
 #include "fuzz/Fuzzing.h"
 
+#include <QTemporaryFile>
+
 using namespace rollcall;
 using namespace rollcall::fuzz;
 
@@ -13,11 +15,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
 {
     const QByteArray bytes(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
     const std::atomic<bool> isCancelled = false;
-    if (const auto archive = ZipArchive::open(bytes, QStringLiteral("fuzz"))) {
+    QTemporaryFile file;
+    require(file.open() && file.write(bytes) == bytes.size() && file.flush());
+    if (const auto archive = ZipArchive::open(file.fileName())) {
         std::set<QString> paths;
         for (const ZipEntry &entry : archive.value()->entries()) {
             require(!entry.path.startsWith(u'/') && !entry.path.split(u'/').contains(QStringLiteral("..")));
-            require(entry.path.isEmpty() || paths.insert(pathKey(entry.path)).second);
+            require(paths.insert(pathKey(entry.path)).second);
         }
         static_cast<void>(archive.value()->checkContent(isCancelled));
     }

@@ -8,7 +8,9 @@
 #include "bundle/archive/Seal.h"
 #include "bundle/archive/ZipArchive.h"
 
+#include <QFile>
 #include <algorithm>
+#include <set>
 
 namespace rollcall {
 
@@ -47,10 +49,8 @@ private:
 void ArchiveContent::list()
 {
     std::map<QString, qint64> sizes;
-    for (const ZipEntry &entry : m_archive->entries()) {
-        if (!entry.path.isEmpty())
-            sizes[entry.path] = entry.size;
-    }
+    for (const ZipEntry &entry : m_archive->entries())
+        sizes[entry.path] = entry.size;
     m_files = listedFiles(*this, std::move(sizes));
 }
 
@@ -77,7 +77,6 @@ QString differenceTo(const Manifest &manifest, const ArchiveContent &content, co
     for (const ZipEntry &entry : content.archive().entries())
         unlisted.insert(entry.path);
     unlisted.erase(Manifest::FileName);
-    unlisted.erase(QString()); // folders
     for (const BundleFile &file : manifest.files) {
         if (isCancelled)
             return {};
@@ -110,10 +109,9 @@ Result<void> verifyArchive(const QString &path, const std::atomic<bool> &isCance
         return opened.error();
     const ArchiveContent &content = *opened.value();
     const Result<Manifest> manifest = content.manifest();
-    QIODevice &file = content.archive().file();
-    const QByteArray expected = sealOf(file);
-    const bool isSealed = !expected.isEmpty() && sizeBeforeComment(file) + SealSize == file.size() &&
-                          file.seek(file.size() - SealSize) && file.read(SealSize) == expected;
+    QFile file(path);
+    const QByteArray expected = file.open(QFile::ReadOnly) ? sealOf(file) : QByteArray();
+    const bool isSealed = !expected.isEmpty() && file.read(SealSize) == expected;
     if (!manifest && !isSealed) {
         const bool hasManifest = content.open(Manifest::FileName).ok();
         return hasManifest ? Error{u"bundle.changed"_s, u"%1 was changed: its manifest is damaged"_s.arg(path)}

@@ -107,11 +107,9 @@ public:
         if (!opened)
             return opened.error();
         const std::shared_ptr<ZipArchive> zip = std::move(opened).value();
-        for (const ZipEntry &entry : zip->entries()) {
-            if (!entry.path.isEmpty())
-                add({folder + entry.path, entry.size, [zip, inner = entry.path] { return zip->read(inner); }}, 1,
-                    unpacking);
-        }
+        for (const ZipEntry &entry : zip->entries())
+            add({folder + entry.path, entry.size, [zip, inner = entry.path] { return zip->read(inner); }}, 1,
+                unpacking);
         return {};
     }
 

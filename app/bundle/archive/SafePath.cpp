@@ -29,7 +29,7 @@ QString safeName(QString name)
         if (!c.isPrint() || c.isSurrogate() || QStringView(u"\\/:*?\"<>|").contains(c))
             c = u'-';
     }
-    if (name.size() > LongestName) {
+    if (name.size() > LongestName + 8) { // leaves what uniquePath() made of a cut name as it is
         const QString ending = name.mid(endingOf(name)).left(LongestName / 4);
         name = name.left(LongestName - ending.size()) + ending;
     }

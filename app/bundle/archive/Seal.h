@@ -10,7 +10,7 @@ namespace rollcall {
 /// The comment of a bundle's archive: the SHA-256 of everything before it, in lower-case hexadecimal.
 inline constexpr qint64 SealSize = 64;
 
-/// Empty if the archive is shorter, or cannot be read.
+/// Leaves the position at the comment. Empty if the archive is shorter, or cannot be read.
 QByteArray sealOf(QIODevice &archive);
 
 } // namespace rollcall

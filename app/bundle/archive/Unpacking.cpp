@@ -130,7 +130,7 @@ Result<void> Unpacking::unpack(const ReadableFile &packed, bool mayBeArchive, st
     if (!stream.open())
         return stream.error();
     m_packed += packed.size;
-    const qint64 limit = std::clamp(200 * m_packed, qint64{256} << 20, MostUnpacked);
+    const qint64 limit = limitFor(m_packed);
     archive *const handle = stream.handle.get();
     archive_entry *entry = nullptr;
     for (int status = 0; (status = archive_read_next_header(handle, &entry)) != ARCHIVE_EOF;) {

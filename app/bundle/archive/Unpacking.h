@@ -5,6 +5,7 @@
 #include "base/Result.h"
 
 #include <QIODevice>
+#include <algorithm>
 #include <atomic>
 #include <functional>
 #include <memory>
@@ -28,6 +29,8 @@ public:
 
     explicit Unpacking(const std::atomic<bool> &isCancelled) : m_isCancelled(isCancelled) {}
 
+    /// Logs shrink to about a tenth, an archive that is made to fill disks to a thousandth.
+    static qint64 limitFor(qint64 packed) { return std::clamp(200 * packed, qint64{256} << 20, MostUnpacked); }
     static bool isPacked(const QByteArray &start);
     /// Appends the files; one with an empty path if it was only compressed. After an error, those read so far stay.
     Result<void> unpack(const ReadableFile &packed, bool mayBeArchive, std::vector<ReadableFile> &files);

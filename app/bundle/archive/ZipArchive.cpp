@@ -3,9 +3,10 @@
 #include "bundle/archive/ZipArchive.h"
 
 #include "bundle/archive/ContentDevice.h"
-#include "platform/OpenFile.h"
+#include "bundle/archive/SafePath.h"
+#include "bundle/archive/Unpacking.h"
+#include "platform/NamedFile.h"
 
-#include <QBuffer>
 #include <QFile>
 #include <zip.h>
 
@@ -51,91 +52,77 @@ private:
     qint64 m_left;
 };
 
+Error malformed(const QString &path, const QString &reason)
+{
+    return {u"bundle.malformed"_s, u"%1: %2"_s.arg(path, reason)};
+}
+
+bool isRegularFile(zip_t *archive, const zip_stat_t &status)
+{
+    constexpr zip_uint32_t Regular = 010; // Unix's type of file; 0 from other systems
+    zip_uint32_t attributes = 0;
+    zip_file_get_external_attributes(archive, status.index, 0, nullptr, &attributes);
+    const QByteArrayView name(status.name);
+    return (attributes >> 28 | Regular) == Regular && !name.endsWith('/') && !name.endsWith('\\');
+}
+
 } // namespace
-
-Error ZipArchive::fault(const Error &error) const
-{
-    return {error.code, u"%1: %2"_s.arg(m_path, error.message)};
-}
-
-/// The library must see the same files as readZipDirectory().
-Result<void> ZipArchive::compare() const
-{
-    bool isSame = m_zip != nullptr && zip_get_num_entries(m_zip, 0) == static_cast<zip_int64_t>(m_entries.size());
-    for (size_t i = 0; isSame && i < m_entries.size(); ++i) {
-        const char *name = zip_get_name(m_zip, i, ZIP_FL_ENC_RAW);
-        isSame = name != nullptr && m_entries[i].name == name;
-    }
-    if (!isSame)
-        return fault({u"bundle.malformed"_s, u"its directory is damaged"_s});
-    return {};
-}
 
 Result<std::unique_ptr<ZipArchive>> ZipArchive::open(const QString &path)
 {
-    Result<NamedFile> named = NamedFile::open(path);
+    const Result<NamedFile> named = NamedFile::open(path);
     if (!named)
         return Error{named.error().code, path + u' ' + named.error().message};
-    std::unique_ptr<ZipArchive> archive(new ZipArchive(path));
-    archive->m_named.emplace(std::move(named).value());
-    auto file = std::make_unique<QFile>();
-    if (!file->open(archive->m_named->descriptor(), QFile::ReadOnly))
-        return archive->fault({u"file.unreadable"_s, file->errorString()});
-    archive->m_file = std::move(file);
-    Result<std::vector<ZipEntry>> entries = readZipDirectory(*archive->m_file);
-    if (!entries) {
-        const QByteArray first = archive->m_file->seek(0) ? archive->m_file->read(1) : QByteArray();
-        const bool isEncrypted = !first.isEmpty() && (first[0] & 0x80) != 0; // an OpenPGP packet
-        return archive->fault(
-            isEncrypted ? Error{u"bundle.encrypted"_s, u"it seems to be encrypted; decrypt it first: gpg --decrypt"_s}
-                        : entries.error());
+    QFile file(pathOfDescriptor(named.value().descriptor()));
+    zip_t *zip = zip_open(QFile::encodeName(file.fileName()).constData(), ZIP_RDONLY, nullptr);
+    if (zip == nullptr) {
+        char first = 0;
+        if (file.open(QFile::ReadOnly) && file.getChar(&first) && (first & 0x80) != 0) // an OpenPGP packet
+            return Error{u"bundle.encrypted"_s,
+                         path + u": it seems to be encrypted; decrypt it first: gpg --decrypt"_s};
+        return malformed(path, u"it is no ZIP archive, or not a whole one"_s);
     }
-    archive->m_entries = std::move(entries).value();
-
-    // The library needs a place of its own in the file.
-    OpenFile again = OpenFile::forReading(pathOfDescriptor(archive->m_named->descriptor()));
-    int error = 0;
-    archive->m_zip = again ? zip_fdopen(again.descriptor(), 0, &error) : nullptr;
-    if (archive->m_zip != nullptr)
-        again.release();
-    if (Result<void> compared = archive->compare(); !compared)
-        return compared.error();
+    std::unique_ptr<ZipArchive> archive(new ZipArchive(path, zip));
+    if (const Result<void> listed = archive->list(named.value().status().size); !listed)
+        return listed.error();
     return archive;
 }
 
-Result<std::unique_ptr<ZipArchive>> ZipArchive::open(const QByteArray &bytes, const QString &name)
+Result<void> ZipArchive::list(qint64 packedSize)
 {
-    std::unique_ptr<ZipArchive> archive(new ZipArchive(name));
-    archive->m_bytes = bytes;
-    auto buffer = std::make_unique<QBuffer>(&archive->m_bytes);
-    buffer->open(QBuffer::ReadOnly);
-    archive->m_file = std::move(buffer);
-    Result<std::vector<ZipEntry>> entries = readZipDirectory(*archive->m_file);
-    if (!entries)
-        return archive->fault(entries.error());
-    archive->m_entries = std::move(entries).value();
-    zip_source_t *source = zip_source_buffer_create(archive->m_bytes.constData(),
-                                                    static_cast<zip_uint64_t>(archive->m_bytes.size()), 0, nullptr);
-    archive->m_zip = source == nullptr ? nullptr : zip_open_from_source(source, ZIP_RDONLY, nullptr);
-    if (archive->m_zip == nullptr && source != nullptr)
-        zip_source_free(source);
-    if (Result<void> compared = archive->compare(); !compared)
-        return compared.error();
-    return archive;
+    const auto count = quint64(zip_get_num_entries(m_zip, 0));
+    if (count > Unpacking::MostFiles)
+        return malformed(m_path, u"it holds %1 files; the limit is %2"_s.arg(count).arg(Unpacking::MostFiles));
+    auto room = quint64(Unpacking::limitFor(packedSize));
+    std::set<QString> taken;
+    for (quint64 i = 0; i < count; ++i) {
+        zip_stat_t status;
+        if (zip_stat_index(m_zip, i, 0, &status) != 0)
+            return malformed(m_path, u"its directory is damaged"_s);
+        if (!isRegularFile(m_zip, status))
+            continue;
+        const QString path = uniquePath(safePath(QString::fromUtf8(status.name).replace(u'\\', u'/')), taken);
+        if (status.encryption_method != ZIP_EM_NONE)
+            return malformed(m_path, path + u" is encrypted"_s);
+        if (zip_compression_method_supported(status.comp_method, 0) == 0)
+            return malformed(m_path, u"%1 is packed by the unknown method %2"_s.arg(path).arg(status.comp_method));
+        if (status.size > room)
+            return malformed(m_path, u"it is too large when unpacked"_s);
+        room -= status.size;
+        m_entries.push_back({status.name, path, qint64(status.size), i});
+    }
+    return {};
 }
 
 ZipArchive::~ZipArchive()
 {
-    if (m_zip != nullptr)
-        zip_discard(m_zip);
+    zip_discard(m_zip);
 }
 
 std::unique_ptr<QIODevice> ZipArchive::read(const QString &path) const
 {
     const auto found = std::ranges::find(m_entries, path, &ZipEntry::path);
-    if (found == m_entries.end() || path.isEmpty())
-        return nullptr;
-    return std::make_unique<ZipReader>(m_zip, static_cast<zip_uint64_t>(found - m_entries.begin()), found->size);
+    return found == m_entries.end() ? nullptr : std::make_unique<ZipReader>(m_zip, found->index, found->size);
 }
 
 Result<void> ZipArchive::checkContent(const std::atomic<bool> &isCancelled) const
@@ -143,10 +130,10 @@ Result<void> ZipArchive::checkContent(const std::atomic<bool> &isCancelled) cons
     QByteArray part(PartSize, Qt::Uninitialized);
     for (const ZipEntry &entry : m_entries) {
         const std::unique_ptr<QIODevice> device = read(entry.path);
-        while (device != nullptr && !isCancelled && device->read(part.data(), PartSize) > 0) {
+        while (!isCancelled && device->read(part.data(), PartSize) > 0) {
         }
-        if (device != nullptr && hasFailed(*device))
-            return Error{u"bundle.malformed"_s, u"%1: %2 is damaged"_s.arg(m_path, entry.path)};
+        if (hasFailed(*device))
+            return malformed(m_path, entry.path + u" is damaged"_s);
     }
     return {};
 }

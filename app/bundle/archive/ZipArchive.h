@@ -2,49 +2,50 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "bundle/archive/ZipDirectory.h"
-#include "platform/NamedFile.h"
+#include "base/Result.h"
 
+#include <QIODevice>
 #include <atomic>
 #include <memory>
+#include <vector>
 
 struct zip;
 
 namespace rollcall {
 
-/// A ZIP archive that is open for reading, with a directory that readZipDirectory() accepted. One thread at a time.
+/// A regular file in a ZIP archive.
+struct ZipEntry
+{
+    QByteArray name; ///< as the archive has it
+    QString path;    ///< safe and unique; see SafePath.h
+    qint64 size = 0;
+    quint64 index = 0;
+};
+
+/// A ZIP archive that is open for reading. One thread at a time.
 class ZipArchive
 {
 public:
-    /// Errors: those of NamedFile::open(), `bundle.malformed`; the messages begin with the path.
+    /// Errors: those of NamedFile::open(), `bundle.encrypted`, and `bundle.malformed`, also beyond the limits of
+    /// Unpacking. The messages begin with the path.
     static Result<std::unique_ptr<ZipArchive>> open(const QString &path);
-    /// An archive in memory; `name` stands for its path in messages.
-    static Result<std::unique_ptr<ZipArchive>> open(const QByteArray &bytes, const QString &name);
     ~ZipArchive();
-    ZipArchive(const ZipArchive &) = delete;
-    ZipArchive &operator=(const ZipArchive &) = delete;
+    Q_DISABLE_COPY_MOVE(ZipArchive)
 
+    const QString &path() const { return m_path; }
     const std::vector<ZipEntry> &entries() const { return m_entries; }
     /// Null if there is no such file. Checks size and checksum; see ContentDevice for errors.
     std::unique_ptr<QIODevice> read(const QString &path) const;
     /// Reads everything once. Error `bundle.malformed`, for the first file that is damaged.
     Result<void> checkContent(const std::atomic<bool> &isCancelled) const;
 
-    const QString &path() const { return m_path; }
-    /// The archive itself, to be read from any place.
-    QIODevice &file() const { return *m_file; }
-
 private:
-    explicit ZipArchive(QString path) : m_path(std::move(path)) {}
-    Error fault(const Error &error) const;
-    Result<void> compare() const;
+    ZipArchive(QString path, struct zip *zip) : m_path(std::move(path)), m_zip(zip) {}
+    Result<void> list(qint64 packedSize);
 
     QString m_path;
-    std::optional<NamedFile> m_named;
-    QByteArray m_bytes;
-    std::unique_ptr<QIODevice> m_file;
+    struct zip *m_zip;
     std::vector<ZipEntry> m_entries;
-    struct zip *m_zip = nullptr;
 };
 
 } // namespace rollcall

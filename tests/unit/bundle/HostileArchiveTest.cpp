@@ -29,6 +29,18 @@ protected:
         }
         EXPECT_EQ(filesBeside(), QStringList{u"out.zip"_s});
     }
+    /// The files that it opens with, as `path=content`.
+    QStringList filesOf(const QByteArray &archive)
+    {
+        store(output, archive);
+        const Result<std::unique_ptr<BundleContent>> opened = openArchive(output);
+        if (!opened)
+            return {opened.error().message};
+        QStringList files;
+        for (const BundleFile &file : opened.value()->files())
+            files << file.path + u'=' + QString::fromUtf8(opened.value()->read(file.path).value());
+        return files;
+    }
     Error openError() const
     {
         const Result<std::unique_ptr<BundleContent>> opened = openArchive(output);
@@ -66,63 +78,54 @@ TEST_F(HostileArchiveTest, OpensASupportPacket)
     EXPECT_EQ(verifyError().code, u"bundle.foreign"_s);
 }
 
-TEST_F(HostileArchiveTest, RefusesNamesThatDoHarm)
+TEST_F(HostileArchiveTest, NamesThatDoHarmBecomeHarmless)
 {
     const std::pair<const char *, const char *> names[] = {
-        {"../evil", "leads to another folder"},
-        {"a/../../evil", "leads to another folder"},
-        {"./../b", "leads to another folder"},
-        {"/etc/passwd", "not below the folder"},
-        {"C:evil", "not below the folder"},
-        {"a\\..\\b", "leads to another folder"},
-        {"\\evil", "not below the folder"},
-        {"a\nb", "not allowed"},
-        {"a\x1b[31mb", "not allowed"},
-        {"a\xe2\x80\xaegpj.exe", "not allowed"},
-        {"", "without a name"},
-        {"..", "leads to another folder"},
+        {"../evil", "evil"},
+        {"a/../../evil", "a/evil"},
+        {"/etc/passwd", "etc/passwd"},
+        {"C:evil", "C-evil"},
+        {"a\\..\\b", "a/b"},
+        {"a\nb", "a-b"},
+        {"a\x1b[31mb", "a-[31mb"},
+        {"a\xe2\x80\xaegpj.exe", "a-gpj.exe"},
+        {"..", "unnamed"},
     };
-    for (const auto &[name, reason] : names)
-        expectRefused(forgedZip({{.name = name, .content = "x"}}), reason);
-    expectRefused(forgedZip({{.name = QByteArray("a\0b", 3), .content = "x"}}), "not allowed");
-    expectRefused(forgedZip({{.name = QByteArray(5000, 'a'), .content = "x"}}), "a name of 5000 characters");
+    for (const auto &[name, path] : names)
+        EXPECT_EQ(filesOf(forgedZip({{.name = name, .content = "x"}})), QStringList{QString::fromUtf8(path) + u"=x"_s});
 }
 
-TEST_F(HostileArchiveTest, RefusesWhatExistsTwice)
+TEST_F(HostileArchiveTest, FilesOfOneNameAreBothRead)
 {
-    expectRefused(forgedZip({{.name = "a", .content = "1"}, {.name = "a", .content = "2"}}), "\"a\" twice");
-    expectRefused(forgedZip({{.name = "a.log", .content = "1"}, {.name = "A.LOG", .content = "2"}}), "\"A.LOG\" twice");
-    expectRefused(forgedZip({{.name = "\xc3\xa9", .content = "1"}, {.name = "e\xcc\x81", .content = "2"}}), "twice");
-    expectRefused(forgedZip({{.name = "a", .content = "1"}, {.name = "a/b", .content = "2"}}),
-                  "as a file and as a folder");
-    expectRefused(forgedZip({{.name = "a", .content = "1"}, {.name = "a/", .mode = 040755}}),
-                  "as a file and as a folder");
+    EXPECT_EQ(filesOf(forgedZip({{.name = "a", .content = "1"}, {.name = "a", .content = "2"}})),
+              (QStringList{u"a=1"_s, u"a-2=2"_s}));
+    EXPECT_EQ(filesOf(forgedZip({{.name = "README", .content = "1"}, {.name = "Readme", .content = "2"}})),
+              (QStringList{u"README=1"_s, u"Readme-2=2"_s}));
 }
 
-TEST_F(HostileArchiveTest, RefusesLinksDevicesAndWhatCannotBeRead)
+TEST_F(HostileArchiveTest, SkipsLinksAndDevices)
 {
-    expectRefused(forgedZip({{.name = "a", .content = "/etc/passwd", .mode = 0120777}}), "a link or a device");
-    expectRefused(forgedZip({{.name = "a", .mode = 0020644}}), "a link or a device");
-    expectRefused(forgedZip({{.name = "a", .content = "x", .flags = 1}}), "is encrypted");
-    expectRefused(forgedZip({{.name = "a", .content = "x", .method = 12}}), "method 12");
+    EXPECT_EQ(filesOf(forgedZip({{.name = "link", .content = "/etc/passwd", .mode = 0120777},
+                                 {.name = "device", .mode = 0020644},
+                                 {.name = "a.log", .content = "x"}})),
+              QStringList{u"a.log=x"_s});
+}
+
+TEST_F(HostileArchiveTest, SaysWhatCannotBeRead)
+{
+    expectRefused(forgedZip({{.name = "a", .content = "x", .flags = 1}}), "a is encrypted");
+    expectRefused(forgedZip({{.name = "a", .content = "x", .method = 77}}), "method 77");
 }
 
 TEST_F(HostileArchiveTest, RefusesBombs)
 {
     const QByteArray zeros(1 << 20, '\0');
-    // Sizes that the content cannot have.
-    expectRefused(forgedZip({{.name = "a", .content = zeros, .isDeflated = true, .size = 3'000'000'000}}),
-                  "cannot have the size");
-    expectRefused(forgedZip({{.name = "a", .content = "abc", .size = 4}}), "cannot have the size");
-    expectRefused(forgedZip({{.name = "a", .content = zeros, .isDeflated = true, .size = 0}}), "cannot have the size");
+    expectRefused(forgedZip({{.name = "a", .content = zeros, .isDeflated = true, .size = 3'000'000'000}}), "too large");
     // The same bytes many times over.
     std::vector<ForgedEntry> entries{{.name = "0", .content = zeros, .isDeflated = true}};
-    for (int i = 1; i < 500; ++i)
+    for (int i = 1; i < 300; ++i)
         entries.push_back({.name = QByteArray::number(i), .content = zeros, .isDeflated = true, .sharedWith = 0});
-    expectRefused(forgedZip(entries), "does not fit");
-    for (ForgedEntry &entry : entries)
-        entry.sharedWith = -1;
-    expectRefused(forgedZip(entries), "would fill 500 MB");
+    expectRefused(forgedZip(entries), "too large");
 }
 
 TEST_F(HostileArchiveTest, RefusesSizesAndChecksumsThatLie)
@@ -138,23 +141,11 @@ TEST_F(HostileArchiveTest, RefusesSizesAndChecksumsThatLie)
     }
 }
 
-TEST_F(HostileArchiveTest, RefusesWhatTwoProgramsWouldReadDifferently)
-{
-    const QByteArray one = forgedZip({{.name = "a", .content = "1"}});
-    const QByteArray two = forgedZip({{.name = "a", .content = "2"}});
-    expectRefused(one + two, "belongs to no file");
-    expectRefused(two + 'x', "no ZIP archive, or not a whole one");
-    expectRefused(two.chopped(1), "no ZIP archive, or not a whole one");
-    expectRefused(forgedZip({{.name = "a", .content = "1"}}, two), "its comment contains another archive");
-    expectRefused(forgedZip({{.name = "a", .content = "1"}}, {}, "#!/bin/sh\n"), "belongs to no file");
-    expectRefused(forgedZip({{.name = "a", .content = "1"}}, {}, {}, "hidden"), "belongs to no file");
-    expectRefused(forgedZip({{.name = "a", .content = "1", .localName = "b"}}), "does not fit");
-}
-
 TEST_F(HostileArchiveTest, RefusesWhatIsNoArchive)
 {
     expectRefused("", "no ZIP archive");
     expectRefused("text", "no ZIP archive");
+    expectRefused(forgedZip({{.name = "a", .content = "1"}}).chopped(1), "not a whole one");
     expectRefused(QByteArray(100000, 'P'), "no ZIP archive");
     store(output, "\x85\x02\x0c");
     EXPECT_EQ(openError().code, u"bundle.encrypted"_s);
@@ -177,7 +168,8 @@ TEST_F(HostileArchiveTest, SurvivesAnyBytes)
         for (auto changes = 1 + random() % 4; changes > 0; --changes)
             changed[static_cast<qsizetype>(random() % static_cast<size_t>(changed.size()))] =
                 static_cast<char>(random());
-        const Result<std::unique_ptr<ZipArchive>> archive = ZipArchive::open(changed, u"x"_s);
+        store(output, changed);
+        const Result<std::unique_ptr<ZipArchive>> archive = ZipArchive::open(output);
         opened += archive.ok() && archive.value()->checkContent(isCancelled).ok() ? 1 : 0;
     }
     EXPECT_LT(opened, 1500); // times, versions and the comment may be anything

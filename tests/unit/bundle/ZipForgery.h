@@ -20,7 +20,6 @@ struct ForgedEntry
     quint16 method = 0xffff; ///< another one than the content has
     qint64 size = -1;        ///< another one than the content has
     int sharedWith = -1;     ///< uses the bytes of that entry
-    QByteArray localName;    ///< another name in its own header
     quint32 checksum = 0;    ///< another one than the content has
 };
 
@@ -38,10 +37,9 @@ inline QByteArray deflated(const QByteArray &content)
     return qCompress(content, 9).mid(6).chopped(4);
 }
 
-inline QByteArray forgedZip(const std::vector<ForgedEntry> &entries, const QByteArray &comment = {},
-                            const QByteArray &before = {}, const QByteArray &between = {})
+inline QByteArray forgedZip(const std::vector<ForgedEntry> &entries, const QByteArray &comment = {})
 {
-    QByteArray archive = before;
+    QByteArray archive;
     QByteArray directory;
     std::vector<qsizetype> places;
     QByteArray packed;
@@ -60,11 +58,8 @@ inline QByteArray forgedZip(const std::vector<ForgedEntry> &entries, const QByte
         common += little(0, 2) + little(0x21, 2) + little(sum, 4) + little(static_cast<quint64>(packed.size()), 4) +
                   little(size, 4);
         places.push_back(entry.sharedWith >= 0 ? places[static_cast<size_t>(entry.sharedWith)] : archive.size());
-        if (entry.sharedWith < 0) {
-            const QByteArray name = entry.localName.isEmpty() ? entry.name : entry.localName;
-            archive += "PK\3\4" + common + little(static_cast<quint64>(name.size()), 2) + little(0, 2) + name + packed +
-                       between;
-        }
+        if (entry.sharedWith < 0)
+            archive += "PK\3\4" + common + little(quint64(entry.name.size()), 2) + little(0, 2) + entry.name + packed;
         directory += "PK\1\2" + little(3 << 8 | 20, 2) + common + little(static_cast<quint64>(entry.name.size()), 2);
         directory += little(0, 8) + little(quint64{entry.mode} << 16, 4) +
                      little(static_cast<quint64>(places.back()), 4) + entry.name;
