@@ -5,7 +5,6 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QStringDecoder>
-#include <optional>
 
 namespace rollcall {
 
@@ -17,38 +16,6 @@ class CharacterText
 {
     Q_DECLARE_TR_FUNCTIONS(TypedText)
 };
-
-/// The encoding, if it has more than one byte for each character. UTF-16 without a mark is recognised by its ASCII
-/// characters: they are the majority in everything that is read here, and each has a zero byte on the same side.
-std::optional<QStringConverter::Encoding> wideEncoding(QByteArrayView bytes)
-{
-    if (const auto marked = QStringConverter::encodingForData(bytes))
-        return marked == QStringConverter::Utf8 ? std::nullopt : marked;
-    constexpr qsizetype Sample = 2048;
-    const qsizetype pairs = std::min(bytes.size() / 2, Sample);
-    qsizetype little = 0;
-    qsizetype big = 0;
-    for (qsizetype i = 0; i < pairs; ++i) {
-        const bool isFirstZero = bytes[2 * i] == '\0';
-        const bool isSecondZero = bytes[2 * i + 1] == '\0';
-        if (isFirstZero && isSecondZero)
-            return std::nullopt;
-        little += isSecondZero ? 1 : 0;
-        big += isFirstZero ? 1 : 0;
-    }
-    if (2 * std::max(little, big) <= pairs)
-        return std::nullopt;
-    return little > big ? QStringConverter::Utf16LE : QStringConverter::Utf16BE;
-}
-
-QByteArray withoutMark(const QByteArray &utf8)
-{
-    constexpr QByteArrayView Mark("\xef\xbb\xbf");
-    qsizetype start = 0;
-    while (QByteArrayView(utf8).sliced(start).startsWith(Mark)) // each conversion may have added one
-        start += Mark.size();
-    return utf8.mid(start);
-}
 
 bool isOddSpace(QChar c)
 {
@@ -83,14 +50,16 @@ QString characterName(QChar c)
 
 QByteArray asUtf8(const QByteArray &bytes)
 {
-    const auto encoding = wideEncoding(bytes);
-    if (!encoding)
-        return withoutMark(bytes);
-    QStringDecoder decode(*encoding, QStringDecoder::Flag::Stateless);
+    QStringDecoder decode(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8),
+                          QStringDecoder::Flag::Stateless);
     const QString text = decode(bytes);
-    const qsizetype width = encoding == QStringConverter::Utf32LE || encoding == QStringConverter::Utf32BE ? 4 : 2;
-    const bool isDamaged = decode.hasError() || bytes.size() % width != 0 || !text.isValidUtf16();
-    return isDamaged ? bytes : withoutMark(text.toUtf8());
+    return decode.hasError() ? bytes : text.toUtf8();
+}
+
+bool isReadableText(const QByteArray &bytes)
+{
+    const QByteArray text = asUtf8(bytes);
+    return text.isValidUtf8() && !text.contains('\0');
 }
 
 QString typedText(QStringView pasted)
@@ -118,17 +87,7 @@ QString typedText(QStringView pasted)
 
 QString typedFileText(const QByteArray &bytes)
 {
-    if (const auto encoding = wideEncoding(bytes))
-        return typedText(QString(QStringDecoder(*encoding)(bytes)));
-    const QByteArray narrow = withoutMark(bytes);
-    QString text;
-    for (qsizetype start = 0; start < narrow.size();) {
-        const qsizetype lineEnd = narrow.indexOf('\n', start);
-        const QByteArrayView line(narrow.begin() + start, lineEnd < 0 ? narrow.end() : narrow.begin() + lineEnd + 1);
-        text += line.isValidUtf8() ? QString::fromUtf8(line) : QString::fromLatin1(line);
-        start += line.size();
-    }
-    return typedText(text);
+    return typedText(QString::fromUtf8(asUtf8(bytes)));
 }
 
 QString typedValue(QStringView pasted)

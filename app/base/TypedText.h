@@ -10,15 +10,17 @@
 
 namespace rollcall {
 
-/// The same characters in UTF-8, without a byte order mark. Reads UTF-16 with or without a mark, and UTF-32 with one.
-/// Anything else, damaged UTF-16 included, is left as it is, so the result need not be valid UTF-8. For formats in
-/// which every character counts.
+/// The same characters in UTF-8, without a byte order mark. Only such a mark tells of another encoding. What cannot be
+/// decoded is left as it is. For formats in which every character counts.
 QByteArray asUtf8(const QByteArray &bytes);
+/// Whether asUtf8() gives text. If not, tell the user `NotUtf8`.
+bool isReadableText(const QByteArray &bytes);
+inline constexpr QLatin1StringView NotUtf8{"it is not UTF-8 text; save it as UTF-8"};
 
 /// Pasted text as if it had been typed: lines end in `\n`, every kind of space is a plain one, and invisible characters
 /// are gone. Tabs, indentation and the number of lines stay.
 QString typedText(QStringView pasted);
-/// The same for the content of a file, in any encoding of asUtf8(). A line that is not UTF-8 is read as Latin-1.
+/// The same for the content of a file, as asUtf8() reads it. A byte that is not UTF-8 becomes U+FFFD.
 QString typedFileText(const QByteArray &bytes);
 /// typedText() without the white space around it, for a single value.
 QString typedValue(QStringView pasted);

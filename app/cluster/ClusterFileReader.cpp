@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/TypedText.h"
 #include "cluster/ClusterReading.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
@@ -382,30 +383,8 @@ std::optional<FileFault> encodingFault(const QByteArray &json)
 {
     if (json.size() > LargestFile)
         return FileFault{0, 0, {}, FileText::tr("larger than 8 MiB; this is no cluster file")};
-    if (json.startsWith("\xff\xfe") || json.startsWith("\xfe\xff"))
-        return FileFault{1, 1, {}, FileText::tr("encoded as UTF-16; save it as UTF-8")};
-    if (const qsizetype nul = json.indexOf('\0'); nul >= 0) {
-        const auto place = JsonPositions::lineColumn(json, nul);
-        return FileFault{place.line, place.column, {}, FileText::tr("a NUL byte; this is no text file")};
-    }
-    if (!json.isValidUtf8()) {
-        // The longest valid prefix ends at the fault. Binary search works because prefix validity is monotonic, apart
-        // from a character cut off at the end.
-        qsizetype good = 0;
-        qsizetype bad = json.size();
-        while (bad - good > 1) {
-            const qsizetype middle = good + (bad - good) / 2;
-            qsizetype end = middle;
-            while (end > good && middle - end < 4 && !QByteArrayView(json).first(end).isValidUtf8())
-                --end;
-            if (end > good && QByteArrayView(json).first(end).isValidUtf8())
-                good = end;
-            else
-                bad = middle;
-        }
-        const auto place = JsonPositions::lineColumn(json, good);
-        return FileFault{place.line, place.column, {}, FileText::tr("not UTF-8; save the file as UTF-8")};
-    }
+    if (!isReadableText(json))
+        return FileFault{0, 0, {}, FileText::tr("not UTF-8; save the file as UTF-8")};
     return {};
 }
 

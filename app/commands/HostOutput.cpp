@@ -19,6 +19,8 @@ Result<QByteArray> readPasted(const QString &path)
     Result<QByteArray> content = NamedFile::readPatiently(expandHome(path), LargestPaste);
     if (!content.ok())
         return Error{content.error().code, Wording::plain(path, 400) + u' ' + content.error().message};
+    if (!isReadableText(content.value()))
+        return Error{u"file.encoding"_s, u"%1: %2"_s.arg(Wording::plain(path, 400), NotUtf8)};
     return content;
 }
 

@@ -60,9 +60,7 @@ QByteArray LogTexts::text(std::size_t row)
     if (m_blocks[entry.block].isEmpty())
         return "(the file has changed since it was read)";
     const QByteArray raw = m_blocks[entry.block].mid(entry.offset, entry.length);
-    return m_index.redaction
-        ->text(raw.isValidUtf8() ? QString::fromUtf8(raw) : QString::fromLatin1(raw), TextSource::ServerLog)
-        .toUtf8();
+    return m_index.redaction->text(QString::fromUtf8(raw), TextSource::ServerLog).toUtf8();
 }
 
 } // namespace rollcall

@@ -31,7 +31,7 @@ std::optional<JsonElement> parsedRecord(QByteArrayView json)
     JsonElement root;
     simdjson::error_code error = parser.parse(json.data(), std::size_t(json.size())).get(root);
     if (error == simdjson::UTF8_ERROR)
-        error = parser.parse(QString::fromLatin1(json).toStdString()).get(root);
+        error = parser.parse(QString::fromUtf8(json).toStdString()).get(root);
     return error == simdjson::SUCCESS ? std::optional(root) : std::nullopt;
 }
 

@@ -16,12 +16,8 @@ namespace {
 
 std::optional<QStringConverter::Encoding> wideEncoding(QByteArrayView start)
 {
-    if (const auto marked = QStringConverter::encodingForData(start))
-        return marked == QStringConverter::Utf8 ? std::nullopt : marked;
-    if (start.size() < 4 || (start[0] == 0) != (start[2] == 0) || (start[1] == 0) != (start[3] == 0) ||
-        (start[0] == 0) == (start[1] == 0))
-        return std::nullopt;
-    return start[0] == 0 ? QStringConverter::Utf16BE : QStringConverter::Utf16LE;
+    const auto marked = QStringConverter::encodingForData(start);
+    return marked == QStringConverter::Utf8 ? std::nullopt : marked;
 }
 
 /// Rotation by truncating leaves a hole, and so does a power cut.

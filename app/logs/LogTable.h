@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArrayList>
+#include "base/CsvRow.h"
+
 #include <optional>
 
 namespace rollcall {
@@ -20,14 +21,11 @@ public:
     QByteArray finish();
 
 private:
-    explicit LogTable(char separator) : m_separator(separator) {}
-    void split(QByteArrayView line);
+    explicit LogTable(char separator) : m_row{separator} {}
 
-    char m_separator;
+    CsvRow m_row;
     QByteArrayList m_columns;
-    QByteArrayList m_cells;
     qsizetype m_size = 0; ///< of the row so far
-    bool m_isQuoted = false;
 };
 
 } // namespace rollcall

@@ -170,6 +170,21 @@ qint64 dayFirstTime(QByteArrayView text, bool *hasZone)
     return dateIn(date.append(text.first(2)).append(' ').append(headOf(text.sliced(12), 14)), hasZone);
 }
 
+QString asIso(const QString &cell)
+{
+    const QString day = cell.section(u' ', 0, 0);
+    const QString hour = cell.section(u' ', 1).simplified();
+    const bool hasHalf = hour.endsWith(u'M', Qt::CaseInsensitive);
+    const QStringView dayForm(day.contains(u'.')              ? u"d.M.yyyy"
+                              : day.contains(u'/') && hasHalf ? u"M/d/yyyy"
+                                                              : u"yyyy-MM-dd");
+    const QString hourForm =
+        QLatin1StringView(hour.count(u':') > 1 ? "h:mm:ss" : "h:mm") + QLatin1StringView(hasHalf ? " AP" : "");
+    const QDate date = QDate::fromString(day, dayForm);
+    const QTime time = QTime::fromString(hour.toUpper(), hourForm);
+    return date.isValid() && time.isValid() ? QString(date.toString(Qt::ISODate) + u' ' + time.toString()) : cell;
+}
+
 QDateTime utcOf(qint64 at)
 {
     return at > 0 ? QDateTime::fromMSecsSinceEpoch(at, Utc) : QDateTime();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/ProxyStatistics.h"
 
+#include "base/CsvRow.h"
 #include "products/Common.h"
 #include "products/ProbeBuilder.h"
 
@@ -45,14 +46,8 @@ std::optional<BalancerFact> parse(const QByteArray &csv)
     if (status < 0)
         return std::nullopt;
     BalancerFact fact;
-    for (QByteArray line : lines.sliced(1)) {
-        bool isQuoted = false; // a check's description may have commas
-        for (char &c : line) {
-            isQuoted = isQuoted != (c == '"');
-            if (isQuoted && c == ',')
-                c = ' ';
-        }
-        const QList<QByteArray> cells = line.trimmed().split(',');
+    for (const QByteArray &line : lines.sliced(1)) {
+        const QByteArrayList cells = CsvRow().add(line.trimmed()).cells;
         const auto cell = [&cells](qsizetype column) { return QString::fromUtf8(cells.value(column).left(200)); };
         if (cells.size() > status && cells[1] != "FRONTEND" && cells[1] != "BACKEND")
             fact.servers.push_back({cell(0), cell(1), cell(address), cell(status), cell(weight) != "0"_L1});

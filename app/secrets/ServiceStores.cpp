@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "secrets/ServiceStores.h"
 
+#include "base/TypedText.h"
 #include "platform/NamedFile.h"
 #include "secrets/SecretText.h"
 
@@ -72,8 +73,7 @@ Secret assignedValue(const QByteArray &text, const QString &name)
     static const QRegularExpression quotedEscape(uR"(\\\n|\\(["\\`$]))"_s);
     static const QRegularExpression bareEscape(uR"(\\\n|\\(.))"_s);
     QString value;
-    // The line break keeps a byte order mark, which hides the first variable from systemd.
-    for (const QRegularExpressionMatch &match : assignment.globalMatch(QString::fromUtf8(QByteArray('\n' + text)))) {
+    for (const QRegularExpressionMatch &match : assignment.globalMatch(QString::fromUtf8(asUtf8(text)))) {
         if (match.captured(1) == name)
             value = match.captured(2) + match.captured(3).replace(quotedEscape, u"\\1"_s) +
                     match.captured(4).trimmed().replace(bareEscape, u"\\1"_s);

@@ -62,7 +62,10 @@ Result<Secret> typedSecret(const Secret &saved, SecretUse use, const QString &pl
     if (bytes.contains('\n') || bytes.contains('\r'))
         return Error{u"secret.multiline"_s,
                      SecretText::tr("%1 has several lines; it must hold the secret alone").arg(place)};
-    const auto isControl = [use](uchar c) { return c == 0 || (use == SecretUse::Token && (c < 0x20 || c == 0x7f)); };
+    if (bytes.contains('\0'))
+        return Error{u"secret.control_character"_s,
+                     SecretText::tr("%1 is not UTF-8 text; save it as UTF-8").arg(place)};
+    const auto isControl = [use](uchar c) { return use == SecretUse::Token && (c < 0x20 || c == 0x7f); };
     if (std::ranges::any_of(bytes, isControl))
         return Error{u"secret.control_character"_s,
                      SecretText::tr("%1 contains a control character; copy the secret again").arg(place)};

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/PastedTable.h"
 
+#include "base/CsvRow.h"
+
 #include <QRegularExpression>
 #include <QSet>
 #include <algorithm>
@@ -45,37 +47,29 @@ qsizetype filledCells(const QStringList &row)
     return row.size() - row.count(QString());
 }
 
-/// RFC 4180, but a quote that is not closed is an ordinary character. Leaves out empty rows and comments.
-Rows rowsOf(QStringView text, QChar separator)
+/// A quote that is never closed is dropped. Leaves out empty rows and comments.
+Rows rowsOf(const QString &text, QChar separator)
 {
     Rows rows;
-    QStringList row;
-    const auto isEnd = [&](qsizetype at) { return at >= text.size() || text[at] == separator || text[at] == u'\n'; };
-    for (qsizetype at = 0; at <= text.size() && rows.size() < MostRows; ++at) {
-        while (at < text.size() && text[at] == u' ')
-            ++at;
-        // A heading "#" numbers the rows.
-        if (row.isEmpty() && text.mid(at).startsWith(u'#') && (separator == u' ' || !isEnd(at + 1))) {
-            at = text.indexOf(u'\n', at);
-            if (at < 0)
-                break;
+    QByteArrayList lines = text.toUtf8().split('\n');
+    for (qsizetype next = 0; next < lines.size() && rows.size() < MostRows;) {
+        const qsizetype first = next++;
+        CsvRow read{separator.toLatin1()};
+        const QByteArray start = read.add(lines[first]).cells.first();
+        const bool numbersRows = start == "#" && separator != u' ';
+        if (start.startsWith('#') && !numbersRows)
             continue;
+        while (read.isOpen && next < lines.size())
+            read.add(lines[next++]);
+        if (read.isOpen) {
+            read = CsvRow{read.separator}.add(lines[first].replace('"', ""));
+            next = first + 1;
         }
-        const qsizetype begin = at;
-        qsizetype close = text.mid(at).startsWith(u'"') ? text.indexOf(u'"', at + 1) : -1;
-        while (close > 0 && text.mid(close + 1).startsWith(u'"'))
-            close = text.indexOf(u'"', close + 2);
-        at = std::max(at, close);
-        while (!isEnd(at))
-            ++at;
-        const QStringView cell = close > 0 ? text.mid(begin + 1, close - begin - 1) : text.mid(begin, at - begin);
-        if (row.size() < MostColumns)
-            row += cell.left(LongestCell).toString().replace(u"\"\""_s, u"\""_s).remove(u'`').simplified();
-        if (at < text.size() && text[at] == separator)
-            continue;
-        if (filledCells(row) > 0 && !row.join(u"").remove(u'-').remove(u':').isEmpty()) // or a rule under the header
+        QStringList row;
+        for (const QByteArray &cell : read.cells.mid(0, MostColumns))
+            row += QString::fromUtf8(cell).left(LongestCell).remove(u'`').simplified();
+        if (!row.join(u"").remove(u'-').remove(u':').isEmpty()) // or a rule under the header
             rows.push_back(row);
-        row.clear();
     }
     return rows;
 }

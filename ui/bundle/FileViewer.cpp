@@ -83,9 +83,6 @@ QString FileViewer::read(qint64 most)
     if (!LogSplitter::isText(bytes.left(8192)))
         return tr("This is not a text file.");
     m_isCut = bytes.size() >= most;
-    // Half a character at the end would make all of it look like another encoding.
-    while (m_isCut && bytes.size() > most - 4 && !bytes.isValidUtf8())
-        bytes.chop(1);
     bytes = typedFileText(bytes).toUtf8();
     if (m_isCut)
         bytes.truncate(bytes.lastIndexOf('\n') + 1);

@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/BundleLogs.h"
 
+#include "base/TypedText.h"
 #include "bundle/archive/ContentDevice.h"
 #include "bundle/findings/BundleAccessLogs.h"
 #include "bundle/findings/BundleFacts.h"
 #include "logs/LogIndexer.h"
 
 #include <QFile>
+#include <QRegularExpression>
 
 namespace rollcall {
 
@@ -53,6 +55,18 @@ bool isNamedByPrefixes(const QByteArray &start, bool isAlone)
     return start.startsWith("[pod/") || (hosts.size() > (isAlone ? 0U : 1U) && 10 * prefixed > entries);
 }
 
+QString whyNoLog(const BundleContent &content, const QString &path)
+{
+    static const QRegularExpression slashed(uR"((?m)(?:^|[,;"\t])(\d\d?/\d\d?/\d{2,4}) \d\d?:\d\d)"_s);
+    const auto device = content.open(path);
+    const QByteArray start = device ? device.value()->read(4096) : QByteArray();
+    const QString date = slashed.match(QString::fromUtf8(start)).captured(1);
+    if (!LogSplitter::isText(start))
+        return NotUtf8;
+    return date.isEmpty() ? u"not recognised as a log"_s
+                          : u"the order of day and month in %1 is not known; save the dates as YYYY-MM-DD"_s.arg(date);
+}
+
 std::vector<const BundleFile *> logsAmong(const BundleContent &content, const BundleLayout &layout, BundleFacts &facts)
 {
     QStringList &skipped = facts.skipped;
@@ -68,7 +82,7 @@ std::vector<const BundleFile *> logsAmong(const BundleContent &content, const Bu
             skipped.append(file.path + u": an audit log"_s);
         else if (!layout.isBundle() && !layout.isPacket() && !file.path.endsWith(".yaml"_L1) &&
                  file.path.section(u'/', -1) != "config.json"_L1)
-            skipped.append(file.path + u": not recognised as a log"_s);
+            skipped.append(file.path + u": "_s + whyNoLog(content, file.path));
     }
     // Of an entry that stands in several files, the server's own log is quoted.
     std::stable_partition(logs.begin(), logs.end(), [](const BundleFile *file) {
@@ -100,7 +114,7 @@ void readLogs(const BundleContent &content, const BundleLayout &layout, const QM
             return device.error().message;
         QByteArray chunk = device.value()->read(PackedBlocks::UsualSize);
         if (!LogSplitter::isText(chunk))
-            return u"it is not text"_s;
+            return NotUtf8;
         if (const qint64 start = accessLogStart(chunk); start > 0)
             facts.accessLogs.emplace(start, file.path);
         const bool isByPrefix =

@@ -45,9 +45,7 @@ QByteArray jsonObjectIn(const QByteArray &bytes)
         text = text.left(text.lastIndexOf('}') + 1).mid(from);
         return from >= 0 && json::parse(text) ? text : QByteArray();
     };
-    QByteArray text = asUtf8(bytes);
-    if (!text.isValidUtf8())
-        text = QString::fromLatin1(text).toUtf8();
+    const QByteArray text = asUtf8(bytes);
     if (QByteArray object = objectIn(text); !object.isEmpty())
         return object;
     QByteArray printed;
@@ -59,6 +57,8 @@ QByteArray jsonObjectIn(const QByteArray &bytes)
 
 QString jsonFaultIn(const QByteArray &bytes)
 {
+    if (!isReadableText(bytes))
+        return NotUtf8;
     const QByteArray text = asUtf8(bytes);
     const std::optional<JsonPositions::Fault> fault = JsonPositions(text).syntaxFault();
     if (!fault)

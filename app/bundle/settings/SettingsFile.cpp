@@ -128,8 +128,8 @@ FileSettings readSettingsFile(const SettingsFormat &format, const QByteArray &by
     if (bytes.size() >= MostSettingsBytes)
         return {.file = format.name, .reason = u"it is longer than 1 MB"_s};
     const QString text = typedFileText(bytes);
-    if (text.trimmed().isEmpty() || asUtf8(bytes).contains('\0'))
-        return {.file = format.name, .reason = u"it is empty, or not text"_s};
+    if (text.trimmed().isEmpty() || !isReadableText(bytes))
+        return {.file = format.name, .reason = text.trimmed().isEmpty() ? "it is empty"_L1 : NotUtf8};
     const Result<Assignments> read = format.name.endsWith(u".rb") ? readRubySettings(text) : readTomlSettings(text);
     if (!read)
         return {.file = format.name, .reason = read.error().message};

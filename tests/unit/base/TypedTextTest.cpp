@@ -20,28 +20,24 @@ TEST(TypedText, EveryEncodingGivesTheSameText)
 {
     const QString text = u"app1 Zürich 東京 😀\nlisten 443;\n"_s;
     for (const auto encoding : {QStringConverter::Utf8, QStringConverter::Utf16LE, QStringConverter::Utf16BE}) {
-        for (const bool hasMark : {false, true}) {
-            EXPECT_EQ(asUtf8(encoded(text, encoding, hasMark)), text.toUtf8()) << encoding << hasMark;
-            EXPECT_EQ(typedFileText(encoded(text, encoding, hasMark)), text) << encoding << hasMark;
-        }
+        EXPECT_EQ(asUtf8(encoded(text, encoding, true)), text.toUtf8()) << encoding;
+        EXPECT_EQ(typedFileText(encoded(text, encoding, true)), text) << encoding;
+        EXPECT_TRUE(isReadableText(encoded(text, encoding, true))) << encoding;
+        EXPECT_EQ(isReadableText(encoded(text, encoding, false)), encoding == QStringConverter::Utf8) << encoding;
     }
     EXPECT_EQ(asUtf8(encoded(text, QStringConverter::Utf32LE, true)), text.toUtf8());
-    EXPECT_EQ(asUtf8("\xef\xbb\xbf\xef\xbb\xbf{}"), "{}");
 }
 
 TEST(TypedText, WhatIsNotTextKeepsItsBytes)
 {
-    for (const QByteArray &bytes :
-         {""_ba, "a"_ba, "\xff\xfe{\0}"_ba, "\xff\xfe\0\xd8{\0"_ba, "a\0\0\0b\0c\0"_ba, "abc\0defg"_ba, "caf\xe9"_ba})
+    for (const QByteArray &bytes : {""_ba, "a"_ba, "a\0\0\0b\0c\0"_ba, "abc\0defg"_ba, "caf\xe9"_ba})
         EXPECT_EQ(asUtf8(bytes), bytes);
 }
 
-TEST(TypedText, OnlyTheLinesThatAreNotUtf8AreLatin1)
+TEST(TypedText, AnotherEncodingIsNotGuessed)
 {
-    EXPECT_EQ(typedFileText("Z\xfcrich\xa0"
-                            "1\r\nZ\xc3\xbcrich\xc2\xa0"
-                            "2"),
-              u"Zürich 1\nZürich 2"_s);
+    EXPECT_FALSE(isReadableText("Z\xfcrich"));
+    EXPECT_EQ(typedFileText("Z\xfcrich\r\nZ\xc3\xbcrich"), u"Z\ufffdrich\nZürich"_s);
 }
 
 TEST(TypedText, LineEndsAndSpacesBecomePlain)

@@ -55,7 +55,7 @@ QByteArrayList allWrappings(const QString &text)
                        text.toUtf8().replace('\n', '\r'),
                        text.toUtf8().replace(' ', "\xc2\xa0"),
                        QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom)(text),
-                       QStringEncoder(QStringEncoder::Utf16BE)(text)};
+                       QStringEncoder(QStringEncoder::Utf16BE, QStringEncoder::Flag::WriteBom)(text)};
     for (const char *form :
          {"\x1b[36mweb-1  | \x1b[0mLINE", "Mar 01 10:00:00 web shop[8]: LINE\r", "[pod/web/shop] LINE", "web shop LINE",
           "2026-03-01T10:00:00.1Z stderr F LINE", "> LINE", "12-LINE", "web/shop.log:12:LINE",

@@ -433,11 +433,7 @@ INSTANTIATE_TEST_SUITE_P(
         Refusal{"{ \"schema\": @@", "", "the file ends too early: expected a value"},
         Refusal{"{} @@{}", "", "nothing may follow the end of the document"},
         // Not text.
-        Refusal{"\xef\xbb\xbf{ @@]", "", "expected a key in double quotes"},
-        Refusal{"@@\xff\xfe{", "", "encoded as UTF-16; save it as UTF-8"},
-        Refusal{"{ \"name\":\n \"ü@@\xfc\" }", "", "not UTF-8; save the file as UTF-8"},
-        Refusal{"@@\xfc", "", "not UTF-8; save the file as UTF-8"},
-        Refusal{"{ \"n\": \"\xe2\x82\xac@@\xe2\x82\" }", "", "not UTF-8; save the file as UTF-8"}));
+        Refusal{"\xef\xbb\xbf{ @@]", "", "expected a key in double quotes"}));
 
 TEST(ClusterFileRefusal, MessageHasFileLineColumnPathAndExpectation)
 {
@@ -451,11 +447,10 @@ TEST(ClusterFileRefusal, MessageHasFileLineColumnPathAndExpectation)
                                     "prod.json:3:3: tokn: unknown key; the nearest known one is token"_s);
 }
 
-TEST(ClusterFileRefusal, NulByteIsNamedWithItsPlace)
+TEST(ClusterFileRefusal, AnotherEncodingIsNamed)
 {
-    const auto faults = faultsOf(QByteArray("{ \"name\":\n\"a\0b\" }", 17));
-    ASSERT_EQ(faults.size(), 1U);
-    EXPECT_EQ(faults[0], (FileFault{2, 3, {}, u"a NUL byte; this is no text file"_s}));
+    for (const QByteArray &text : {"{\0}\0"_ba, "{ \"name\": \"Z\xfcrich\" }"_ba, "{ \"n\": \"\xe2\x82\" }"_ba})
+        EXPECT_EQ(faultsOf(text), (std::vector{FileFault{0, 0, {}, u"not UTF-8; save the file as UTF-8"_s}}));
 }
 
 TEST(ClusterFileRefusal, TooLargeIsRefusedAsAWhole)

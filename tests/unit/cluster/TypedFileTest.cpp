@@ -54,7 +54,8 @@ TEST(TypedClusterFile, EncodingsAndOddSpacesChangeNothing)
     EXPECT_EQ(clean.name, u"x \" \u00a0y"_s);
     EXPECT_EQ(parsed(QString(text).replace(u": "_s, u":\u00a0\u200b"_s).arg(QChar(QChar::Nbsp)).toUtf8()), clean);
     for (const auto encoding : {QStringConverter::Utf16LE, QStringConverter::Utf16BE})
-        EXPECT_EQ(parsed(QStringEncoder(encoding)(text.arg(QChar(QChar::Nbsp)))), clean);
+        EXPECT_EQ(parsed(QStringEncoder(encoding, QStringEncoder::Flag::WriteBom)(text.arg(QChar(QChar::Nbsp)))),
+                  clean);
 }
 
 TEST(TypedClusterFile, CaseAndSurroundingSpacesChangeNothing)

@@ -64,8 +64,8 @@ TEST_F(SettingsFiles, RubyLiteralsAreRead)
     for (const QString &key : expected.keys())
         EXPECT_TRUE(file.values[key] == expected[key]) << qPrintable(key);
     EXPECT_TRUE(read("a['b'] = {c: 1}\na['b'] = {d: '2'}\na['e'] = 1\na['e'] = nil") == read("a[:b]['d']=2"));
-    EXPECT_TRUE(read(QStringEncoder(QStringEncoder::Utf16LE)(QString::fromUtf8(ruby).replace(u'\n', u"\r\n"_s))) ==
-                file);
+    EXPECT_TRUE(read(QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom)(
+                    QString::fromUtf8(ruby).replace(u'\n', u"\r\n"_s))) == file);
 }
 
 TEST_F(SettingsFiles, SecretsAreComparedButNotKept)

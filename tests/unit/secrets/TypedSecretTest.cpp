@@ -31,7 +31,8 @@ TEST(TypedSecret, ATokenLosesWhatWasCopiedWithIt)
           u"bearer\u00a0 s3cret"_s, u"\"s3cret\"\n"_s, u"“s3cret”"_s, u"'Authorization: Bearer s3cret'"_s,
           u"Bearer \"s3cret\""_s, u"Token: s3cret"_s, u"export ROLLCALL_TOKEN='s3cret'"_s}) {
         for (const auto encoding : {QStringConverter::Utf8, QStringConverter::Utf16LE, QStringConverter::Utf16BE})
-            EXPECT_EQ(read(QStringEncoder(encoding)(text), SecretUse::Token), "s3cret") << text.toStdString();
+            EXPECT_EQ(read(QStringEncoder(encoding, QStringEncoder::Flag::WriteBom)(text), SecretUse::Token), "s3cret")
+                << text.toStdString();
     }
     for (const char *token : {"Bearers3cret", "user:s3cret", "glpat-s3cret_.~+/==", "s3cret\""})
         EXPECT_EQ(read(token, SecretUse::Token), token);
@@ -55,7 +56,9 @@ TEST(TypedSecret, APasswordKeepsEveryCharacter)
          {" s3cret ", "\"s3cret\"", "Bearer s3cret", "s3cret\u00a0ä\u200d", "s3cret\xe4", "s3cret\t"})
         EXPECT_EQ(read(password, SecretUse::Password), password);
     EXPECT_EQ(read("\xef\xbb\xbf s3cret \r\n", SecretUse::Password), " s3cret ");
-    EXPECT_EQ(read(QStringEncoder(QStringConverter::Utf16BE)(u"s3cretä\r\n"_s), SecretUse::Password), "s3cretä");
+    EXPECT_EQ(read(QStringEncoder(QStringConverter::Utf16BE, QStringEncoder::Flag::WriteBom)(u"s3cretä\r\n"_s),
+                   SecretUse::Password),
+              "s3cretä");
 }
 
 TEST(TypedSecret, AHeaderKeepsItsSchemeAndAKeyItsBytes)
