@@ -19,6 +19,17 @@ namespace {
 
 constexpr qsizetype PageWidth = 80;
 
+QStringList manualFiles()
+{
+    return QDir(u":/help"_s).entryList({u"*.md"_s});
+}
+
+QString markdownOf(const QString &file)
+{
+    QFile page(u":/help/"_s + file);
+    return page.open(QFile::ReadOnly) ? QString::fromUtf8(page.readAll()) : QString();
+}
+
 QString topicOfPage(const QString &file)
 {
     return commandNamed(file.chopped(3)) ? file : file.chopped(3);
@@ -100,7 +111,7 @@ QString manualSection(const QString &markdown, const ManualPlace &place)
 
 QStringList manualTopics()
 {
-    QStringList topics = QDir(u":/help"_s).entryList({u"*.md"_s});
+    QStringList topics = manualFiles();
     std::ranges::transform(topics, topics.begin(), topicOfPage);
     return topics;
 }
@@ -108,11 +119,16 @@ QStringList manualTopics()
 QString manualPage(const QString &topic)
 {
     const ManualPlace place = ManualPlace::of(topic);
-    QFile page(u":/help/"_s + place.file);
-    if (!page.open(QFile::ReadOnly))
-        return {};
-    const QString markdown = QString::fromUtf8(page.readAll());
-    return plainManual(place.anchor.isEmpty() ? markdown : manualSection(markdown, place));
+    if (const QString markdown = markdownOf(place.file); !markdown.isEmpty())
+        return plainManual(place.anchor.isEmpty() ? markdown : manualSection(markdown, place));
+    const QRegularExpression heading(uR"((?mi)^##+ (.*\b%1.*))"_s.arg(QRegularExpression::escape(topic)));
+    QStringList sections;
+    for (const QString &file : manualFiles()) {
+        const QString markdown = markdownOf(file);
+        for (const QRegularExpressionMatch &match : heading.globalMatch(markdown))
+            sections << manualSection(markdown, {file, ManualPlace::anchorOf(match.captured(1))});
+    }
+    return sections.isEmpty() ? QString() : plainManual(sections.join(u"\n\n"));
 }
 
 QString plainManual(const QString &markdown)

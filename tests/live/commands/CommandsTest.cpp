@@ -320,6 +320,14 @@ TEST(Demo, QuitEndsIt)
     EXPECT_EQ(demo.status(), 0);
 }
 
+TEST(HelpTopics, AnyOtherWordIsLookedUpInTheHeadings)
+{
+    Program found({u"help"_s, u"Certificate"_s});
+    EXPECT_EQ(found.status(), 0);
+    EXPECT_TRUE(found.out.contains("Fix certificate problems\n---") && found.out.contains("Certificates\n---"));
+    EXPECT_EQ(Program({u"help"_s, u"(.*"_s}).status(), 3);
+}
+
 TEST(HelpTopics, EachIsPrintedWithoutMarkup)
 {
     Program list({u"help"_s});

@@ -76,12 +76,12 @@ TEST_F(HelpTest, SearchAndLinksLeadToTheText)
 
 TEST_F(HelpTest, ATopicThatIsASectionOpensAtItsHeading)
 {
-    showHelp(window(), u"rollback"_s);
+    showHelp(window(), u"run-a-step"_s);
     settle();
     auto &help = child<HelpWindow>("helpWindow");
     const auto *browser = help.findChild<QTextBrowser *>();
     EXPECT_EQ(help.findChild<QTreeWidget *>()->currentItem()->data(0, Qt::UserRole), u"guide"_s);
-    const QTextCursor heading = browser->document()->find(u"Roll back, abort or resume"_s);
+    const QTextCursor heading = browser->document()->find(u"Run a step over ssh"_s);
     ASSERT_FALSE(heading.isNull());
     EXPECT_GT(browser->verticalScrollBar()->value(), 0);
     EXPECT_TRUE(browser->viewport()->rect().contains(browser->cursorRect(heading).center()));
@@ -104,7 +104,7 @@ TEST_F(HelpTest, SearchFindsWholeWordsAndHeadingsFirst)
     QTest::keyClicks(help.findChild<QLineEdit *>(), u"roll back"_s);
     QTest::keyClick(help.findChild<QLineEdit *>(), Qt::Key_Return);
     EXPECT_EQ(browser->source().fileName(), u"guide.md"_s);
-    EXPECT_EQ(browser->textCursor().block().text(), u"Roll back, abort or resume"_s);
+    EXPECT_EQ(browser->textCursor().block().text(), u"Run a step over ssh"_s);
     EXPECT_TRUE(browser->viewport()->rect().contains(browser->cursorRect().center()));
 }
 
