@@ -123,6 +123,7 @@ std::vector<Check> preflightOf(const QString &procedure, const ClusterState &sta
         if (procedure != "add-node"_L1 || target->settings.name != node || target->facts.reachability.isLive())
             continue;
         ClusterState present = state;
+        present.diagnosis.reset();
         std::erase_if(present.findings,
                       [&target](const Finding &each) { return each.targets == std::vector{target->id}; });
         return judge(present, answers, wording, AddNode, AddNode, node);

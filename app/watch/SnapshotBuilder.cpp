@@ -146,6 +146,8 @@ SnapshotBuilder::Steps SnapshotBuilder::steps(Request request, std::function<boo
     }
     if (!request.isSingle)
         m_problems.follow(*state);
+    else if (!state->isFirstSweep)
+        state->diagnosis = diagnosisOf(*state);
     if (isTracked)
         state->changedAt = m_verdictDate.take(*state);
     co_yield state;
