@@ -283,7 +283,7 @@ private:
         if (!areAllShut || hasProxyServedSince || std::ranges::none_of(m_findings, isOfAway))
             return std::nullopt;
         // What refuses there may only be the web server in front.
-        if (!m_state.file->hasProxy() && isPublicAddress(*m_state.file, TargetId{0}))
+        if (isLoneAddress(*m_state.file))
             return withoutService(
                 QT_TRANSLATE_NOOP("Wording", "The users' address does not answer from this computer."), 1);
         return withoutService(m_refusing == m_serving

@@ -293,7 +293,7 @@ private:
         simdjson::dom::object object;
         simdjson::error_code error = parser.parse(text.data(), std::size_t(text.size())).get(object);
         if (error == simdjson::UTF8_ERROR)
-            error = parser.parse(QString::fromLatin1(text).toStdString()).get(object);
+            error = parser.parse(QString::fromUtf8(text).toStdString()).get(object);
         if (error != simdjson::SUCCESS)
             return false;
         for (const auto &[key, value] : object) {
@@ -464,6 +464,8 @@ LogLine::Level LogLine::levelOf(QByteArrayView word)
         {"severe", Level::Error}, {"crit", Level::Error},      {"alert", Level::Error}, {"critical", Level::Fatal},
         {"panic", Level::Fatal},  {"fatal", Level::Fatal},     {"emerg", Level::Fatal}, {"eror", Level::Error},
         {"note", Level::Info}};
+    if (word == "CRIT") // an old Mattermost ends with it; nginx goes on after its `crit`
+        return Level::Fatal;
     for (const auto &[name, level] : words) {
         if (std::ranges::equal(word, name, {}, [](char c) { return char(c | 0x20); }))
             return level;

@@ -214,8 +214,7 @@ AdviceContext::AdviceContext(const Phrases &phrases, const Finding &finding)
 
 bool AdviceContext::isLoneAddress() const
 {
-    const ClusterFile &file = *m_phrases.file();
-    return !file.hasProxy() && isPublicAddress(file, TargetId{0});
+    return rollcall::isLoneAddress(*m_phrases.file());
 }
 
 bool AdviceContext::isEveryone() const

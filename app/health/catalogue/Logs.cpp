@@ -261,7 +261,8 @@ public:
     };
     static constexpr StepText databaseAway[] = {
         {QT_TR_NOOP("See whether the database accepts connections.\nno response: its service is down, or a disk is "
-                    "full; rejecting: it is recovering, so wait; accepting: check the network from the node."),
+                    "full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that "
+                    "the node logged."),
          "pg_isready; df -P", Where::Database},
         {QT_TR_NOOP("See the node's connections to the database.\nSYN-SENT: a firewall or the network blocks them; no "
                     "output: the database refuses them or uses another port; many ESTAB: the network works, but the "

@@ -15,7 +15,12 @@ bool isPublicAddress(const ClusterFile &file, TargetId target)
 {
     if (file.hasProxy())
         return file.isProxy(target);
-    return file.nodes.size() == 1 && file.isNode(target) && file.nodes.front().url.port(443) == 443;
+    return file.isNode(target) && isLoneAddress(file);
+}
+
+bool isLoneAddress(const ClusterFile &file)
+{
+    return !file.hasProxy() && file.nodes.size() == 1 && file.nodes.front().url.port(443) == 443;
 }
 
 bool runsUnlicensed(const TargetFacts &facts)

@@ -11,6 +11,8 @@ bool isOnlyBehindProxy(const ClusterFile &file);
 
 /// Whether users come to this target's address: the proxy's, or that of a lone server on the usual port.
 bool isPublicAddress(const ClusterFile &file, TargetId target);
+/// Whether the only node is asked at that address, so that a web server in front of it may be what answers.
+bool isLoneAddress(const ClusterFile &file);
 
 // These go by the last known facts, so that an outage does not change what kind of site it is.
 
