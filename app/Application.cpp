@@ -4,7 +4,6 @@
 
 #include "bundle/collect/CollectJob.h"
 #include "commands/Command.h"
-#include "commands/DemoConsole.h"
 #include "commands/SingleInstance.h"
 #include "commands/WindowHistory.h"
 #include "demo/DemoCluster.h"
@@ -54,7 +53,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Whether the built-in cluster is open in its own process, which outlives a crash of this one.
-const QString RehearsalKey = u"session/rehearsal"_s; ///< its product; `true` up to 0.5
+const QString RehearsalKey = u"session/rehearsal"_s; ///< its product
 const QString ComposeDemo = u"mattermost-compose"_s;
 
 void sayNoDisplay(const char *what)
@@ -105,8 +104,8 @@ struct Application::Private
     std::unique_ptr<SecretVault> keychain = SecretVault::ofUser(makeWritableKeychain());
     std::unique_ptr<SecretStore> environment = makeEnvironmentStore();
     std::unique_ptr<SecretStore> files = makeFileStore();
-    std::unique_ptr<DemoCluster> demo;          ///< with `rehearsal` it serves nothing, but knows the faults
-    std::unique_ptr<WindowRehearsal> rehearsal; ///< null: the built-in cluster runs in this process
+    std::unique_ptr<DemoCluster> demo;          ///< serves nothing, but knows the faults
+    std::unique_ptr<WindowRehearsal> rehearsal; ///< the built-in cluster, in a process of its own
     QString demoProduct;                        ///< what it speaks
     QString demoRelease;                        ///< of Mattermost, at its start; empty: the usual one
     QStringList pendingFaults;                  ///< of `--fault`, until the built-in cluster runs
@@ -144,12 +143,12 @@ struct Application::Private
     std::unique_ptr<BundleJob> makeBundle(ClusterKey key, const BundleOptions &options);
     void agreeToKnownClusters();
     void openDemo(const QString &product, const QString &release = {});
-    void serveDemo();
     void injectPendingFaults();
     void joinRehearsal(const QString &release, bool isStarted);
     void rehearsalFailed(const Error &error);
+    void reportDemoFailure(const Error &error);
     void leaveRehearsal();
-    void watchDemo(const QByteArray &clusterFile, const char *notice);
+    void watchDemo(const QByteArray &clusterFile);
     Rehearsal administration();
     void command(const QString &line, const Rehearsal::Done &done = {});
     void changeDemo(const QString &product, const QString &release);
@@ -196,26 +195,7 @@ void Application::Private::openDemo(const QString &product, const QString &relea
     const bool isCompose = product == ComposeDemo; // it is there to rehearse the way to version 11
     demoRelease = !release.isEmpty() ? release : DemoCluster::releases().at(isCompose ? 1 : 0);
     demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = product, .version = demoRelease});
-    // Only those for rehearsals get a process of their own, which outlasts a crash of this program.
-    if (product == "mattermost"_L1 || isCompose)
-        joinRehearsal(isCompose ? demoRelease : release, true);
-    else
-        serveDemo();
-}
-
-void Application::Private::serveDemo()
-{
-    const Result<void> started = demo->start();
-    if (!started) {
-        prompts.showError(window.get(),
-                          QCoreApplication::translate("Application", "The built-in cluster cannot be started"),
-                          started.error().message, {});
-        demo.reset();
-        return;
-    }
-    watchDemo(demo->clusterFile(),
-              QT_TRANSLATE_NOOP("Application", "This is a demonstration with a made-up past. Break something in the "
-                                               "Faults menu, or try another product there."));
+    joinRehearsal(isCompose ? demoRelease : release, true);
 }
 
 /// `isStarted`: starts one if none runs.
@@ -224,9 +204,7 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
     rehearsal = std::make_unique<WindowRehearsal>(clock, guide, demoProduct, release);
     QObject::connect(rehearsal.get(), &WindowRehearsal::ready, &context, [this](const QByteArray &file) {
         settings.setValue(RehearsalKey, demoProduct);
-        watchDemo(file, QT_TRANSLATE_NOOP("Application",
-                                          "This is a demonstration with a made-up past. Break something in the "
-                                          "Faults menu, or rehearse an upgrade in the Guide."));
+        watchDemo(file);
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(
@@ -248,12 +226,19 @@ void Application::Private::rehearsalFailed(const Error &error)
     rehearsal.reset();
     if (hasDemo()) {
         changeDemo(demoProduct, demoRelease); // its process has ended
-    } else if (error.code == "rehearsal.none"_L1) {
-        demo.reset();
-        settings.remove(RehearsalKey);
-    } else if (demo) {
-        serveDemo();
+        return;
     }
+    demo.reset();
+    settings.remove(RehearsalKey);
+    if (error.code != "rehearsal.none"_L1)
+        reportDemoFailure(error);
+}
+
+void Application::Private::reportDemoFailure(const Error &error)
+{
+    prompts.showError(window.get(),
+                      QCoreApplication::translate("Application", "The built-in cluster cannot be started"),
+                      error.message, {});
 }
 
 /// It ends with this program, unless a procedure is to be continued there.
@@ -273,15 +258,13 @@ void Application::Private::leaveRehearsal()
     rehearsal.reset();
 }
 
-void Application::Private::watchDemo(const QByteArray &clusterFile, const char *notice)
+void Application::Private::watchDemo(const QByteArray &clusterFile)
 {
     Result<ClusterFile> file = ClusterFile::parse(clusterFile, u"built-in cluster"_s);
-    if (!file) {
-        prompts.showError(window.get(),
-                          QCoreApplication::translate("Application", "The built-in cluster cannot be started"),
-                          file.error().message, {});
-        return;
-    }
+    if (!file)
+        return reportDemoFailure(file.error());
+    const char *notice = QT_TRANSLATE_NOOP(
+        "Application", "This is a demonstration with a made-up past. Break something in the Faults menu.");
     agreements.agreeForThisRun(agreementsFor(file.value()));
     const int index = watches.add(std::move(file).value(), QString::fromUtf8(notice));
     watches.at(index).history->simulatePast();
@@ -309,16 +292,11 @@ Rehearsal Application::Private::administration()
 
 void Application::Private::command(const QString &line, const Rehearsal::Done &done)
 {
-    if (rehearsal) {
+    if (rehearsal)
         rehearsal->send(line, done);
-        return;
-    }
-    const DemoConsole::Answer answer =
-        demo
-            ? DemoConsole(*demo).obey(line)
-            : DemoConsole::Answer{false, QCoreApplication::translate("Application", "The built-in cluster is closed.")};
-    if (done)
-        done(answer.isOk ? Result<QString>(answer.text) : Error{u"rehearsal.refused"_s, answer.text});
+    else if (done)
+        done(Error{u"rehearsal.refused"_s,
+                   QCoreApplication::translate("Application", "The built-in cluster is closed.")});
 }
 
 /// Once: the clusters that were open before anything had to be agreed go on as they stand.
@@ -382,9 +360,9 @@ void Application::Private::restoreSession()
         window->files().openFile(path);
     if (last.open.isEmpty() && !session.wasEmptied()) {
         openDemo(u"mattermost"_s);
-    } else if (settings.value(RehearsalKey).toBool()) {
+    } else if (const QString product = settings.value(RehearsalKey).toString(); !product.isEmpty()) {
         // After a crash the built-in cluster may still be running, with a procedure to continue.
-        demoProduct = settings.value(RehearsalKey).toString() == ComposeDemo ? ComposeDemo : u"mattermost"_s;
+        demoProduct = DemoCluster::products().contains(product) ? product : u"mattermost"_s;
         demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = demoProduct});
         joinRehearsal({}, false);
     }
@@ -464,7 +442,7 @@ ExtraAction Application::Private::faultAction(const DemoCluster::Fault &fault, c
 std::vector<ExtraAction> Application::Private::faultActions()
 {
     std::vector<ExtraAction> actions;
-    if (!demo)
+    if (!rehearsal)
         return actions;
     actions.push_back(productMenu());
     ExtraAction mend;
@@ -475,7 +453,7 @@ std::vector<ExtraAction> Application::Private::faultActions()
     ExtraAction separator;
     separator.isSeparator = true;
     actions.push_back(std::move(separator));
-    const QStringList active = rehearsal ? rehearsal->faults() : demo->activeFaults();
+    const QStringList active = rehearsal->faults();
     std::map<QString, ExtraAction> groups;
     for (const DemoCluster::Fault &fault : demo->faults())
         groups[demo::faultGroupOf(fault.name)].children.push_back(faultAction(fault, active));
@@ -530,6 +508,13 @@ Application::Application(QApplication &application, const Invocation &invocation
     d->makeWindow();
     QObject::connect(
         &d->languages, &Languages::changed, &d->context, [p] { p->changeLanguage(); }, Qt::QueuedConnection);
+    // A bundle or recording that was named at the start needs no empty window beside its own.
+    if (!invocation.files.isEmpty() && !invocation.isDemo) {
+        QObject::connect(
+            &d->recordings, &Recordings::opened, &d->context, [p] { p->window->setVisible(p->watches.count() > 0); },
+            Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
+        QObject::connect(&d->recordings, &Recordings::refused, &d->context, [p] { p->window->show(); });
+    }
     d->open(invocation);
     d->window->shell().reset();
     QObject::connect(&d->watches, &Watches::closed, &d->context, [p] {

@@ -100,7 +100,7 @@ QString CloseQuestions::lossOnQuitting() const
     return loss.trimmed();
 }
 
-void CloseQuestions::confirmQuit(const std::function<void()> &quit)
+void CloseQuestions::confirmQuit(const std::function<void()> &quit, const std::function<void()> &keepWatching)
 {
     const QString loss = lossOnQuitting();
     if (loss.isEmpty())
@@ -113,6 +113,7 @@ void CloseQuestions::confirmQuit(const std::function<void()> &quit)
                              .confirm = tr("Quit"),
                              .typed = {},
                              .refuse = tr("Keep Watching"),
+                             .refused = keepWatching,
                              .help = u"record-overnight"_s},
                             quit);
 }
@@ -142,8 +143,12 @@ bool CloseQuestions::eventFilter(QObject *, QEvent *event)
         return false;
     event->ignore();
     const auto close = [this] { QTimer::singleShot(0, &m_window, &QWidget::close); };
+    const auto hideInTray = [this, hasRuns] {
+        if (!hasRuns && m_parts.notifications && m_parts.notifications->tray().isAvailable())
+            m_window.hide();
+    };
     if (quits)
-        confirmQuit(close);
+        confirmQuit(close, hideInTray);
     else
         m_parts.prompts.confirm(&m_window,
                                 {.title = tr("Close the window"),

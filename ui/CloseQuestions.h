@@ -18,7 +18,7 @@ public:
     /// Closes the cluster or file that is shown. Asks first if it is production, or history would be lost.
     void closeCluster();
     /// Calls `quit`, but asks first if that would stop alerts or lose history.
-    void confirmQuit(const std::function<void()> &quit);
+    void confirmQuit(const std::function<void()> &quit, const std::function<void()> &keepWatching = {});
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -44,7 +44,7 @@ Notifications::Notifications(Clock &clock, QSettings &settings, const Theme &the
             });
     connect(&m_command, &StateCommand::succeeded, this, &Notifications::commandSucceeded);
     connect(&m_command, &StateCommand::failed, this, &Notifications::commandFailed);
-    connect(&m_tray, &Tray::showWanted, this, [this] { Q_EMIT showWanted({}, {}); });
+    connect(&m_tray, &Tray::showWanted, this, [this](ClusterKey cluster) { Q_EMIT showWanted(cluster, {}); });
     connect(&m_tray, &Tray::pauseWanted, this, &Notifications::pauseWanted);
     connect(&m_tray, &Tray::quitWanted, this, &Notifications::quitWanted);
     connect(&m_tray, &Tray::acknowledgeWanted, this, [this] {
@@ -57,7 +57,7 @@ Notifications::Notifications(Clock &clock, QSettings &settings, const Theme &the
     connect(&m_tray, &Tray::availabilityChanged, this, [this](bool isAvailable) {
         applyTray();
         // If the tray disappears, a window hidden in it would be inaccessible.
-        if (!isAvailable && m_choices.keepsInTray)
+        if (!isAvailable)
             Q_EMIT showWanted({}, {});
     });
     apply();

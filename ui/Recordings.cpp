@@ -86,9 +86,9 @@ void Recordings::openBundle(const QStringList &paths, MainWindow *asker)
     const OpenedBundle *bundle = owned.get();
     RecordingWindow *made = &add(std::make_unique<RecordedCluster>(bundle->recordingPath(), m_clock), std::move(owned));
     connect(bundle, &OpenedBundle::failed, made, [this, made, asker = QPointer<MainWindow>(asker)](const QString &why) {
+        Q_EMIT refused(); // first, so that the program does not end with this window
         made->window().close();
         m_prompts.showError(asker, tr("Cannot open the bundle"), why, {});
-        Q_EMIT refused();
     });
     connect(bundle, &OpenedBundle::changed, made, [this, made, bundle] {
         if (bundle->hasRecording())

@@ -57,7 +57,7 @@ public:
 
 Q_SIGNALS:
     void opened(rollcall::RecordingWindow *window);
-    /// A recording could not be opened, and the error has been shown.
+    /// A recording or bundle could not be opened.
     void refused();
 
 private:

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/Tray.h"
+#include "base/PlainText.h"
 #include "health/Healthy.h"
 
 #include "ui/theme/AppIcon.h"
@@ -43,7 +44,7 @@ void Tray::look()
     if (isThere && !m_icon) {
         m_menu = std::make_unique<QMenu>();
         QAction *show = m_menu->addAction(QString());
-        connect(show, &QAction::triggered, this, &Tray::showWanted);
+        connect(show, &QAction::triggered, this, [this] { Q_EMIT showWanted({}); });
         m_pause = m_menu->addAction(QString());
         m_pause->setCheckable(true);
         connect(m_pause, &QAction::triggered, this, &Tray::pauseWanted);
@@ -53,6 +54,7 @@ void Tray::look()
         QAction *quit = m_menu->addAction(QString());
         connect(quit, &QAction::triggered, this, &Tray::quitWanted);
         const auto label = [this, show, quit] {
+            listClusters();
             show->setText(tr("&Show"));
             m_pause->setText(tr("&Pause"));
             m_acknowledge->setText(tr("&Acknowledge All"));
@@ -64,13 +66,28 @@ void Tray::look()
         m_icon->setContextMenu(m_menu.get());
         connect(m_icon.get(), &QSystemTrayIcon::activated, this, [this](QSystemTrayIcon::ActivationReason reason) {
             if (reason == QSystemTrayIcon::Trigger || reason == QSystemTrayIcon::DoubleClick)
-                Q_EMIT showWanted();
+                Q_EMIT showWanted({});
         });
     }
     refresh();
     if (m_icon)
         m_icon->setVisible(isThere);
     Q_EMIT availabilityChanged(isThere);
+}
+
+void Tray::listClusters()
+{
+    for (QAction *action : std::exchange(m_clusterActions, {})) {
+        m_menu->removeAction(action);
+        action->deleteLater(); // the menu may be triggering it
+    }
+    for (const auto &[key, cluster] : m_clusters) {
+        const QString line = tr("%1: %2").arg(cluster.state->file->name, cluster.verdict);
+        auto *action =
+            m_clusterActions.emplaceBack(new QAction(plainText(line, 60).replace(u'&', u"&&"_s), m_menu.get()));
+        connect(action, &QAction::triggered, this, [this, key] { Q_EMIT showWanted(key); });
+    }
+    m_menu->insertActions(m_pause, m_clusterActions);
 }
 
 void Tray::setCluster(ClusterKey key, const ClusterStatePtr &state, const QString &verdict)

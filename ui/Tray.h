@@ -42,7 +42,8 @@ public:
     QIcon icon() const;
 
 Q_SIGNALS:
-    void showWanted();
+    /// `cluster` invalid: the window as it was.
+    void showWanted(rollcall::ClusterKey cluster);
     /// Applies to all clusters.
     void pauseWanted(bool isPaused);
     void acknowledgeWanted();
@@ -57,11 +58,13 @@ private:
     };
     void look();
     void refresh();
+    void listClusters();
 
     const Theme &m_theme;
     std::map<ClusterKey, Cluster> m_clusters;
     std::unique_ptr<QMenu> m_menu;
     std::unique_ptr<QSystemTrayIcon> m_icon;
+    QList<QAction *> m_clusterActions;
     QAction *m_pause = nullptr;
     QAction *m_acknowledge = nullptr;
     QTimer *m_timer = nullptr;

@@ -112,7 +112,8 @@ void SecretVault::keepInMemory(const QString &name, const Secret &secret)
 void SecretVault::write(const QString &name, const Secret &secret, std::function<void(Result<Place>)> done)
 {
     const auto written = [this, name, secret, answer = std::move(done)](const Result<void> &result) {
-        if (isAbsent(result) && !isInFile(name)) {
+        const bool hasChosenFiles = !m_folder.isEmpty() && !QDir(m_folder).isEmpty();
+        if (isAbsent(result) && !hasChosenFiles) {
             keepInMemory(name, secret);
             return answer(Place::Memory);
         }

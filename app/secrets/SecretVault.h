@@ -27,8 +27,8 @@ public:
 
     /// Looks in memory first, then for a private file.
     void read(const QString &name, std::function<void(Result<Secret>)> done) override;
-    /// Creates or replaces an entry. Without a keychain it goes to its private file if it has one, or else to memory. A
-    /// keychain that is locked, denies access or does not answer is an error (see WritableStore); the caller may then
+    /// Creates or replaces an entry. Without a keychain it goes to a private file if there are any, or else to memory.
+    /// A keychain that is locked, denies access or does not answer is an error (see WritableStore); the caller may then
     /// offer keepInMemory().
     void write(const QString &name, const Secret &secret, std::function<void(Result<Place>)> done);
     void keepInMemory(const QString &name, const Secret &secret);

@@ -316,8 +316,8 @@ void BundlePage::showJob(const BundleJob &job)
             hidden += file.hidden.total();
         m_report->setContent(job.problems(), job.files());
         const QString collected = hidden > 0
-                                      ? tr("Collected, but not saved yet. %n place(s) were hidden.", nullptr,
-                                           static_cast<int>(std::min<qint64>(hidden, std::numeric_limits<int>::max())))
+                                      ? tr("Collected, but not saved yet. Secrets and personal details hidden: %1.")
+                                            .arg(words::count(double(hidden)))
                                       : tr("Collected, but not saved yet. There was nothing to hide.");
         const QString gaps = gapsText(job);
         setSummary(job.warnings().isEmpty() && gaps.isEmpty() ? GuideMark::Good : GuideMark::Warning,

@@ -194,7 +194,7 @@ void TimePlot::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
     };
     if (std::ranges::any_of(m_content.lines, hasForeign))
         caption(QCoreApplication::translate("TimePlot", "dotted: from Prometheus"), Qt::AlignLeft);
-    if (m_content.hasThreshold && shownThreshold() && !isThresholdInSight())
+    if (m_content.hasThreshold && !m_content.isThresholdFixed && shownThreshold() && !isThresholdInSight())
         caption(QCoreApplication::translate("TimePlot", "Threshold %1, above the visible range")
                     .arg(words::count(*shownThreshold())),
                 Qt::AlignRight);

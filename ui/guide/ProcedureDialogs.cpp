@@ -58,7 +58,8 @@ std::vector<Prompts::Confirmation::Section> undoingSections(const Rollout &rollo
 {
     std::vector<Prompts::Confirmation::Section> sections;
     for (const ReportOutline::Section &each : undoingOf(rollout, words::wording())) {
-        sections.push_back({sections.empty() ? ProcedureDialogs::tr("To be undone, in this order") : each.heading, {}});
+        sections.push_back(
+            {sections.empty() ? ProcedureDialogs::tr("What the rollback will do, in this order") : each.heading, {}});
         std::ranges::transform(each.lines, std::back_inserter(sections.back().lines), &ReportOutline::Line::text);
     }
     return sections;

@@ -172,6 +172,8 @@ void FactsModel::setTarget(const ClusterState &cluster, const TargetState &targe
 
     rows.add(QStringLiteral("reach"), tr("Reached"), words::reach(facts.reachability),
              facts.reachability.kind == Reachability::Kind::Down ? Severity::Critical : Severity::Info);
+    for (const QString &unknown : words::wording().unknowns(cluster, target.id))
+        rows.add(unknown, tr("Not known"), unknown);
     rows.add(QStringLiteral("peer"), tr("Connected to"), facts.peerAddress);
 
     if (const DatabaseFact *status = statusOf(facts)) {

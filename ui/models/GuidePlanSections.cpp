@@ -188,7 +188,7 @@ private:
     {
         if (m_draft.plan())
             m_sections.push_back({.id = u"rest"_s,
-                                  .heading = GuideSections::tr("Changes that may concern you · %1").arg(checkCounts()),
+                                  .heading = GuideSections::tr("Changes that may concern you, and all checks"),
                                   .isFolded = true,
                                   .isJoined = !m_sections.empty(),
                                   .foldsRest = true});

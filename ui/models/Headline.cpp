@@ -165,10 +165,6 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster, const QStrin
         line.verdict = tr("Checking a possible problem.");
         unconfirmed = 0;
     }
-    if (line.title.isEmpty() && keys.size() == 1 && !worst->targets.empty())
-        line.facts << words::product(worst->targets.front()->settings.product);
-    if (line.title.isEmpty())
-        line.facts << tr("%n node(s)", nullptr, nodes);
     if (line.title.isEmpty() && keys.size() == 1 && !line.isGrey)
         tellRequests(line, *worst);
     if (const RecordingGap *gap = clusters.isRewound() ? clusters.outline().gapAt(clusters.shownMoment()) : nullptr) {

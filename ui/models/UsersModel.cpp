@@ -209,21 +209,16 @@ bool UsersModel::isTroubled(const ActivityState &activity)
 QString UsersModel::summary(bool standsAlone) const
 {
     QStringList working;
-    QStringList unseen;
     for (const ActivityState &each : m_activities) {
         if (each.state == State::Ok)
             working << activityTitle(*each.type, words::wording());
-        else if (each.type->isEssential && standsAlone)
-            unseen << activityTitle(*each.type, words::wording());
     }
     if (working.isEmpty())
         return !standsAlone                   ? QString()
                : m_isMeasuring && m_isCounted ? tr("Measuring…")
                                               : tr("No recent user requests were seen");
     const Phrases phrases(words::wording().language(), nullptr);
-    return unseen.isEmpty()
-               ? tr("Working: %1").arg(phrases.list(working, 4))
-               : tr("Working: %1 · Not seen lately: %2").arg(phrases.list(working, 2), phrases.list(unseen, 2));
+    return tr("Working: %1").arg(phrases.list(working, 4));
 }
 
 std::vector<UsersModel::Mark> UsersModel::marks(int row) const

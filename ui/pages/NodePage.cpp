@@ -124,7 +124,7 @@ QWidget *NodePage::makeOverview()
     connect(m_problems, &NodeProblemsCard::chosen, this, &NodePage::followEvidence);
     connect(m_problems, &NodeProblemsCard::answerWanted, this, [this] {
         followEvidence();
-        m_tabs->setCurrentIndex(Probes);
+        m_tabs->setCurrentIndex(Details);
         m_probesView->setFocus();
     });
     return area;
@@ -198,11 +198,12 @@ QWidget *NodePage::makeTabs()
     m_factsView->setObjectName(u"facts"_s);
     m_factsView->setAccessibleName(tr("Facts"));
     m_factsView->setExpendable({FactsModel::Source, FactsModel::Age});
-    m_unknowns = new QPlainTextEdit(m_tabs);
-    m_unknowns->setObjectName(u"unknowns"_s);
-    m_unknowns->setAccessibleName(tr("What is unknown and why"));
-    m_unknowns->setReadOnly(true);
-    m_unknowns->setFrameShape(QFrame::NoFrame);
+    auto *details = new QSplitter(Qt::Vertical, m_tabs);
+    details->setChildrenCollapsible(false);
+    details->setHandleWidth(m_theme.gap());
+    details->addWidget(makeProbes());
+    details->addWidget(inCard(m_factsView, true));
+    details->setSizes({600, 400});
     const auto add = [this](QWidget *content, const QString &title) {
         auto *layout = new QVBoxLayout(new QWidget(m_tabs));
         layout->setContentsMargins(0, m_theme.gap(), 0, 0);
@@ -210,9 +211,7 @@ QWidget *NodePage::makeTabs()
         m_tabs->addTab(layout->parentWidget(), title);
     };
     add(makeOverview(), tr("Ov&erview"));
-    add(inCard(m_unknowns, false), tr("&Unknown"));
-    add(makeProbes(), tr("Probes and A&nswers"));
-    add(inCard(m_factsView, true), tr("Fact&s"));
+    add(details, tr("&Details"));
     return m_tabs;
 }
 
@@ -341,7 +340,6 @@ void NodePage::refresh()
         selectEvidence();
     else if (chosen != m_probesView->currentIndex().row())
         m_probesView->setCurrentIndex(m_probes.index(chosen, 0));
-    showUnknowns(*state);
     showAnswer();
 }
 
@@ -402,18 +400,6 @@ void NodePage::showAnswerForm()
     m_raw->setVisible(isJson);
     m_json->setVisible(isJson && !m_raw->isChecked());
     m_answer->setVisible(!isJson || m_raw->isChecked());
-}
-
-void NodePage::showUnknowns(const ClusterState &state)
-{
-    const QStringList unknowns = words::wording().unknowns(state, m_target);
-    const QString text = unknowns.isEmpty() ? tr("Everything that Rollcall asks for is known.")
-                                            : QString(u"• " + unknowns.join(u"\n• "));
-    if (text != m_unknowns->toPlainText())
-        m_unknowns->setPlainText(text);
-    const QString title = unknowns.isEmpty() ? tr("&Unknown") : tr("&Unknown (%1)").arg(unknowns.size());
-    if (title != m_tabs->tabText(Unknowns))
-        m_tabs->setTabText(Unknowns, title);
 }
 
 const ProbeInfo *NodePage::selectedProbe() const

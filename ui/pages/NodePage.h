@@ -46,7 +46,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    enum Tab { Overview, Unknowns, Probes, Facts };
+    enum Tab { Overview, Details };
 
     QWidget *makeHeader();
     QWidget *makeOverview();
@@ -67,7 +67,6 @@ private:
     void showTrends();
     /// The selected finding, or else the one that explains the others.
     std::optional<Finding> selectedFinding() const;
-    void showUnknowns(const ClusterState &state);
     void restyle();
     void copy(const QString &text, const QString &what);
     const ProbeInfo *selectedProbe() const;
@@ -98,7 +97,6 @@ private:
     QPushButton *m_raw = nullptr;
     Label *m_answerTitle = nullptr;
     QPlainTextEdit *m_answer = nullptr;
-    QPlainTextEdit *m_unknowns = nullptr;
     QTabWidget *m_tabs = nullptr;
     QBoxLayout *m_overview = nullptr;
     NodeProblemsCard *m_problems;

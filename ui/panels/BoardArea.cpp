@@ -188,7 +188,9 @@ QRect BoardArea::placeCards(const QRect &room)
         side.setLeft(room.right() + 1 - std::clamp(room.width() * 37 / 100, m_theme.unit(40), m_theme.unit(68)));
         rest.setRight(side.left() - gap - 1);
         const bool isCrowded = m_clusters.state(m_model.only())->file->nodes.size() > BoardShape::MostNodes;
-        placeTiles(rest.adjusted(0, 0, 0, isCrowded ? -leastFigures(rest) : -m_theme.unit(20)), false);
+        // On a low screen, the frames of the map come before the figures.
+        const int spared = std::clamp(room.height() - m_theme.unit(34), m_theme.unit(7), m_theme.unit(20));
+        placeTiles(rest.adjusted(0, 0, 0, isCrowded ? -leastFigures(rest) : -spared), false);
     } else {
         placeTiles(room.adjusted(0, 0, 0, -std::max(m_theme.unit(25), room.height() * 2 / 5)), false);
         side.setWidth(m_users->applies() || m_placedFor != TrendPanel::Relevance::None ? room.width() * 11 / 20
@@ -231,7 +233,8 @@ void BoardArea::placeFigures(QRect room)
         form = Form::Whole;
     showPart(m_users, hasUsers);
     if (hasUsers) {
-        m_users->place(form, hasChart ? room.adjusted(0, 0, 0, -leftBy(form) - m_theme.gap()) : room);
+        const bool fills = !hasChart && (m_users->hasRows() || leftBy(form) < 0);
+        m_users->place(form, fills ? room : room.adjusted(0, 0, 0, -leftBy(form) - m_theme.gap()));
         room.setTop(m_users->geometry().bottom() + 1 + m_theme.gap());
     }
     if (hasChart)

@@ -145,8 +145,6 @@ void HistoryPanel::showPeriod(const PeriodInput &period)
     m_share->setTextOrHide(total.share() ? total.percent(style) : QString());
     if (!total.share())
         m_watched->setText(tr("Availability appears here once the cluster has been watched."));
-    else if (const ClusterHistory *history = m_clusters.history(m_cluster); history && history->hasSimulatedPast())
-        m_watched->setText(tr("available · this month is made up"));
     else if (availability.unwatched() > total.watched)
         m_watched->setText(tr("available · watched for only %1").arg(style.length(total.watched)));
     else

@@ -62,11 +62,18 @@ void PartCard::refresh(ClusterKey cluster)
     if (!group->suspicion.isEmpty())
         lines.push_back({.kind = CardLine::Kind::Check, .text = group->suspicion, .tone = Tone::Warning});
     for (const PartState &part : group->parts) {
-        if (const QString label = partLabel(part, words::wording()); label != group->label)
+        const Tone tone = part.state == State::Unknown ? Tone::Neutral : toneOf(part.state);
+        const QString label = partLabel(part, words::wording());
+        if (group->isRest()) {
+            lines.push_back({.kind = CardLine::Kind::Check,
+                             .text = tr("%1: %2").arg(label, words::stateWord(part.state)),
+                             .tone = tone});
+            addPartFindings(lines, *state, part);
+            continue;
+        }
+        if (label != group->label)
             lines.push_back({CardLine::Kind::Section, label});
-        lines.push_back({.kind = CardLine::Kind::Check,
-                         .text = words::stateWord(part.state),
-                         .tone = part.state == State::Unknown ? Tone::Neutral : toneOf(part.state)});
+        lines.push_back({.kind = CardLine::Kind::Check, .text = words::stateWord(part.state), .tone = tone});
         for (const QString &fact : partFacts(*state, part, words::wording()))
             lines.push_back({CardLine::Kind::Text, fact});
         if (!part.findings.empty() && group->parts.size() == 1)

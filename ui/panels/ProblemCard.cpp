@@ -31,8 +31,8 @@ ProblemCard::ProblemCard(const PageContext &context, QWidget *parent)
     m_scroll->widget()->installEventFilter(this);
     m_body->setSpacing(m_theme.gap());
     m_body->addWidget(m_chooser);
-    m_body->addWidget(m_scroll, 1);
     addButtons();
+    m_body->addWidget(m_scroll, 1);
 
     connect(m_view, &ProblemView::wanted, this, &Panel::wanted);
     connect(m_view, &ProblemView::announced, this, &Panel::announced);
@@ -48,12 +48,12 @@ void ProblemCard::addButtons()
     m_primary = newButton({}, u"doThisNow.primary"_s, ButtonRole::Primary, this);
     m_acknowledge = newButton(tr("Acknowledge…"), u"doThisNow.acknowledge"_s, ButtonRole::Plain, this);
     m_bundle = newButton(tr("Bundle"), u"doThisNow.bundle"_s, ButtonRole::Plain, this);
-    auto *foot = new WrapLayout;
-    m_body->addLayout(foot);
-    foot->setSpacing(m_theme.unit());
+    auto *row = new WrapLayout;
+    m_body->addLayout(row);
+    row->setSpacing(m_theme.unit());
     for (QPushButton *button : {m_primary, m_acknowledge, m_bundle})
-        foot->addWidget(button);
-    foot->addStretch();
+        row->addWidget(button);
+    row->addStretch();
 
     connect(m_primary, &QPushButton::clicked, this, [this] {
         if (!m_guide.page.isEmpty())
@@ -117,6 +117,11 @@ void ProblemCard::refresh(ClusterKey cluster)
         showSheet(ProblemSheet::of(*state, *m_problem, {!m_clusters.isRecorded(), m_isBrief}));
     }
     m_acknowledge->setVisible(incident().has_value());
+    // The rail leads there too, so it is not worth a second row.
+    int row = m_bundle->sizeHint().width();
+    for (const QPushButton *button : {m_primary, m_acknowledge})
+        row += button->isHidden() ? 0 : button->sizeHint().width() + m_theme.unit();
+    m_bundle->setVisible(!m_clusters.isRecorded() && row <= width() - 2 * m_theme.padding());
 }
 
 void ProblemCard::showSheet(ProblemSheet sheet)
@@ -130,7 +135,6 @@ void ProblemCard::showSheet(ProblemSheet sheet)
     m_guide = sheet.guide;
     m_primary->setText(sheet.action.isEmpty() ? tr("Copy Command") : QString(sheet.action).replace(u'&', u"&&"_s));
     m_primary->setVisible(!sheet.action.isEmpty() || !m_command.isEmpty());
-    m_bundle->setVisible(!m_clusters.isRecorded());
 }
 
 bool ProblemCard::eventFilter(QObject *watched, QEvent *event)

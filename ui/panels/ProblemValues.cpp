@@ -147,7 +147,8 @@ QString ProblemValues::valueOn(const ClusterState &state, const Finding &cause, 
     case Code::DatabaseTwoPrimaries:
         return statusOf(target.facts) ? TileContent::make(state, target, false, state.at).shortProduct
                                       : answerOn(cause, target.facts);
-    case Code::NodeUnreachable:
+    case Code::NodeUnreachable: // the tiles show who answers
+        return {};
     case Code::ProxyUnreachable:
     case Code::ProxyError:
         return answerOn(cause, target.facts);

@@ -158,9 +158,8 @@ void Header::arrange()
 {
     constexpr int LongestTitle = 120;
     QStringList facts = m_headline.facts;
-    if (!m_headline.gaps.isEmpty())
-        facts.insert(m_isWall ? 0 : facts.size(),
-                     m_headline.unchecked.isEmpty() ? m_headline.gaps : m_headline.unchecked);
+    if (m_isWall && !m_headline.gaps.isEmpty()) // elsewhere, the button beside it has them
+        facts.prepend(m_headline.unchecked.isEmpty() ? m_headline.gaps : m_headline.unchecked);
     QString title = m_headline.title;
     const QStringList clauses = clausesIn(m_headline.verdict);
     const QFontMetrics body(m_theme.font(Theme::Text::Body, false, m_scale));

@@ -308,6 +308,14 @@ void Shell::tick()
     refresh();
 }
 
+bool Shell::hasPast() const
+{
+    const RecordingOutline &outline = m_timeline.outline();
+    const RecordingGap *before = outline.gapAt(outline.begin.addMSecs(1));
+    const QDateTime first = before ? before->end : outline.begin;
+    return !m_timeline.isOneMoment() && (m_timeline.isRecorded() || first.secsTo(m_timeline.end()) >= 30);
+}
+
 void Shell::refresh()
 {
     if (m_pages.empty() || (m_cluster.isValid() && !m_live.contains(m_cluster)))
@@ -322,7 +330,7 @@ void Shell::refresh()
     m_header->setStep(position, step);
     m_header->setVisible(showsFiles || current.isValid());
     // While the header shows the past, the strip is the way back on every page.
-    const bool isTimed = (currentPage()->follows(m_timeline) && !m_timeline.isOneMoment()) || m_timeline.isRewound();
+    const bool isTimed = (currentPage()->follows(m_timeline) && hasPast()) || m_timeline.isRewound();
     m_time->setVisible(!showsFiles && isTimed && m_timeline.end().isValid() && (!m_isWall || m_timeline.isRecorded()));
     m_frame->setVisible(m_timeline.isRewound());
     if (showsFiles) {

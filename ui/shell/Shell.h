@@ -88,6 +88,8 @@ private:
     QString firstPage() const;
     void refresh();
     void showAlerts();
+    /// Whether the time strip has anything to show.
+    bool hasPast() const;
     void showNote();
     void foldNotices();
     void fit();

@@ -14,10 +14,10 @@
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/trends/ChartGrid.h"
 #include "ui/trends/StacksView.h"
-#include "ui/trends/TrendsSide.h"
 #include "ui/widgets/NoticeBar.h"
 
 #include <QBuffer>
+#include <QInputDialog>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPushButton>
@@ -37,20 +37,12 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     auto *stage = new QWidget(this);
     m_stack = new QStackedLayout(stage);
     m_stack->addWidget(makeEmpty());
-    auto *split = new QWidget(stage);
-    auto *line = new QHBoxLayout(split);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(m_theme.unit(1.5));
-    m_grid = new ChartGrid(m_model, m_clusters, m_theme, split);
-    m_side = new TrendsSide(m_model, m_clusters, m_theme, split);
-    line->addWidget(m_grid, 1);
-    line->addWidget(m_side);
-    m_stack->addWidget(split);
+    m_grid = new ChartGrid(m_model, m_clusters, m_theme, stage);
+    m_stack->addWidget(m_grid);
     body->addWidget(stage, 7);
     m_stacks = new StacksView(context, this);
     m_stacks->hide();
     body->addWidget(m_stacks, 8);
-    body->addWidget(makeHint());
 
     connect(&m_model, &TrendsModel::changed, this, &TrendsPage::showContents);
     connect(&m_model, &TrendsModel::chartsChanged, this, &TrendsPage::showCharts);
@@ -58,9 +50,8 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     connect(m_stacks, &StacksView::announced, this, &Page::announced);
     connect(&m_model, &TrendsModel::rangeChanged, this, &TrendsPage::showContents);
     connect(&m_model, &TrendsModel::targetsChanged, this, &TrendsPage::showContents);
-    connect(m_side, &TrendsSide::thresholdWanted, this, &TrendsPage::askThreshold);
+    connect(m_tools, &TrendsToolbar::thresholdWanted, this, &TrendsPage::editThreshold);
     connect(m_tools, &TrendsToolbar::exportWanted, this, &TrendsPage::askExport);
-    connect(m_side, &TrendsSide::announced, this, &Page::announced);
     connect(m_grid, &ChartGrid::chartAdded, this, &TrendsPage::connectChart);
     connect(&m_clusters, &OpenClusters::changed, this, [this](ClusterKey key) {
         if (key == m_cluster && isVisible())
@@ -137,10 +128,7 @@ bool TrendsPage::showsStacks() const
 void TrendsPage::showView()
 {
     m_stacks->setVisible(showsStacks());
-    m_side->setVisible(!showsStacks());
-    const bool isOfUsers = m_tools->views().currentIndex() == TrendsToolbar::Users;
-    m_side->setTitle(isOfUsers ? tr("Activities") : TrendsSide::tr("Nodes"));
-    m_model.setOfUsers(isOfUsers);
+    m_model.setOfUsers(m_tools->views().currentIndex() == TrendsToolbar::Users);
     m_model.setOnlyChart(showsStacks() ? u"goroutines"_s : QString());
     refresh();
 }
@@ -158,7 +146,6 @@ void TrendsPage::showStage()
     }
     m_notices->setNotices(notices);
     m_tools->showRange();
-    showHint();
     const bool hadFocus = m_emptyAction->hasFocus();
     m_stack->setCurrentIndex(hasData ? 1 : 0);
     if (hasData && hadFocus && !charts().empty())
@@ -200,7 +187,9 @@ void TrendsPage::connectChart(TimeChart *chart)
     connect(chart, &TimeChart::thresholdWanted, this, &TrendsPage::askThreshold);
     connect(chart, &TimeChart::menuWanted, this,
             [this, chart](const QPoint &place, std::optional<int> value) { showMenu(place, *chart, value); });
-    chart->setAccessibleDescription(gestures());
+    chart->setAccessibleDescription(
+        tr("Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the "
+           "crosshair, right-click or Menu key for more."));
 }
 
 void TrendsPage::showCharts()
@@ -221,8 +210,7 @@ void TrendsPage::showContents()
     views.segment(TrendsToolbar::Users)->setVisible(hasUsers);
     views.setVisible(hasStacks || hasUsers);
     showStage();
-    m_side->showEvents();
-    m_side->showThreshold(m_grid->showContents());
+    m_tools->offerThreshold(m_grid->showContents() && !m_clusters.isRecorded());
 }
 
 bool TrendsPage::eventFilter(QObject *watched, QEvent *event)
@@ -231,12 +219,6 @@ bool TrendsPage::eventFilter(QObject *watched, QEvent *event)
     if (event->type() == QEvent::KeyPress && qobject_cast<TimeChart *>(watched) != nullptr)
         return takeKey(static_cast<QKeyEvent *>(event));
     return Page::eventFilter(watched, event);
-}
-
-void TrendsPage::resizeEvent(QResizeEvent *event)
-{
-    Page::resizeEvent(event);
-    showHint();
 }
 
 void TrendsPage::keyPressEvent(QKeyEvent *event)
@@ -285,11 +267,11 @@ bool TrendsPage::takeKey(QKeyEvent *event)
         return true;
     case Qt::Key_BracketLeft:
     case Qt::Key_P:
-        m_side->jump(-1);
+        jump(-1);
         return true;
     case Qt::Key_BracketRight:
     case Qt::Key_N:
-        m_side->jump(1);
+        jump(1);
         return true;
     default:
         return false;
@@ -319,8 +301,6 @@ void TrendsPage::askThreshold(int threshold)
         refresh();
     };
     const ClusterStatePtr state = m_clusters.state(cluster);
-    // Line and field keep the current value until the change is confirmed.
-    m_side->resetThreshold();
     if (state->file->environment != ClusterFile::Environment::Production)
         return set();
     Prompts::Confirmation question;
@@ -331,23 +311,25 @@ void TrendsPage::askThreshold(int threshold)
     m_prompts.confirm(this, question, set);
 }
 
-QString TrendsPage::gestures()
+void TrendsPage::editThreshold()
 {
-    return tr("Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the "
-              "crosshair, right-click or Menu key for more.");
+    auto *dialog = new QInputDialog(this);
+    dialog->setObjectName(u"trendsThresholdDialog"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Move the threshold"));
+    dialog->setLabelText(tr("Report a node with this many goroutines:"));
+    dialog->setIntRange(1, 10'000'000);
+    dialog->setIntValue(m_model.threshold().value_or(10'000));
+    connect(dialog, &QInputDialog::intValueSelected, this, &TrendsPage::askThreshold);
+    dialog->open();
 }
 
-QWidget *TrendsPage::makeHint()
+void TrendsPage::jump(int direction)
 {
-    m_hint = new Label(m_theme, Label::Role::Caption, gestures(), this);
-    m_hint->setObjectName(u"trendsHint"_s);
-    return m_hint;
-}
-
-/// Hidden if it would take space from the charts.
-void TrendsPage::showHint()
-{
-    m_hint->setVisible(m_model.stage() == TrendsModel::Stage::Data && !showsStacks() && height() >= m_theme.unit(64));
+    if (const std::optional<HistoryEvent> event = m_model.jump(direction))
+        Q_EMIT announced(trends::momentText(event->at) + u": " + trends::eventText(*event));
+    else
+        Q_EMIT announced(direction > 0 ? tr("No later event in this range") : tr("No earlier event in this range"));
 }
 
 QWidget *TrendsPage::makeEmpty()
@@ -369,7 +351,6 @@ QWidget *TrendsPage::makeEmpty()
 void TrendsPage::restyle()
 {
     m_stack->parentWidget()->setMinimumHeight(m_theme.unit(24)); // one whole chart
-    m_side->restyle();
     showContents();
 }
 
@@ -443,8 +424,8 @@ void TrendsPage::showMenu(const QPoint &place, const TimeChart &chart, std::opti
         })->setEnabled(timeline->canShow(at));
     }
     const bool hasEvents = !m_model.events().empty();
-    add(menu, tr("&Previous Event"), u"P"_s, u"menuPrevious"_s, [this] { m_side->jump(-1); })->setEnabled(hasEvents);
-    add(menu, tr("&Next Event"), u"N"_s, u"menuNext"_s, [this] { m_side->jump(1); })->setEnabled(hasEvents);
+    add(menu, tr("&Previous Event"), u"P"_s, u"menuPrevious"_s, [this] { jump(-1); })->setEnabled(hasEvents);
+    add(menu, tr("&Next Event"), u"N"_s, u"menuNext"_s, [this] { jump(1); })->setEnabled(hasEvents);
     menu->addSeparator();
     QMenu *alone = menu->addMenu(tr("Show &Alone"));
     const QStringList &targets = m_model.targets();
@@ -461,10 +442,7 @@ void TrendsPage::showMenu(const QPoint &place, const TimeChart &chart, std::opti
         if (value)
             add(menu, tr("&Move the Threshold to %1").arg(words::count(*value)), {}, u"menuThresholdHere"_s,
                 [this, value] { askThreshold(*value); });
-        add(menu, tr("Set the &Threshold…"), {}, u"menuThreshold"_s, [this] {
-            m_tools->views().setCurrentIndex(TrendsToolbar::Overview);
-            m_side->editThreshold();
-        });
+        add(menu, tr("Set the &Threshold…"), {}, u"menuThreshold"_s, [this] { editThreshold(); });
     }
     menu->addSeparator();
     menu->addMenu(m_tools->chartMenu());

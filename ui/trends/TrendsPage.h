@@ -12,10 +12,8 @@ class QStackedLayout;
 namespace rollcall {
 
 class EmptyState;
-class Label;
 class StacksView;
 class ChartGrid;
-class TrendsSide;
 class TimeChart;
 
 /// The history of one cluster: charts with a shared time range, crosshair and colours.
@@ -48,17 +46,12 @@ Q_SIGNALS:
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     void showEvent(QShowEvent *) override { m_model.setHidden(false); }
     void hideEvent(QHideEvent *) override { m_model.setHidden(true); }
 
 private:
     using Format = TrendsToolbar::Format;
     QWidget *makeEmpty();
-    QWidget *makeHint();
-    void showHint();
-    /// Explains the mouse gestures, and where to find everything else.
-    static QString gestures();
     /// Opens a menu with everything that can be done with the chart.
     void showMenu(const QPoint &place, const TimeChart &chart, std::optional<int> value);
     void refresh();
@@ -71,6 +64,8 @@ private:
     void restyle();
     bool takeKey(QKeyEvent *event);
     void moveCrosshair(int columns);
+    void jump(int direction);
+    void editThreshold();
     void askThreshold(int threshold);
     void askExport(Format format);
     void writeExport(Format format, const QString &path);
@@ -80,9 +75,7 @@ private:
 
     StacksView *m_stacks = nullptr;
     TrendsToolbar *m_tools = nullptr;
-    Label *m_hint = nullptr;
     QStackedLayout *m_stack = nullptr;
-    TrendsSide *m_side = nullptr;
     ChartGrid *m_grid = nullptr;
     EmptyState *m_empty = nullptr;
     QPushButton *m_emptyAction = nullptr;

@@ -38,6 +38,9 @@ TrendsToolbar::TrendsToolbar(TrendsModel &model, const OpenClusters &clusters, T
     WrapLayout *ranges = rowIn(m_ranges);
     addRanges(*ranges);
 
+    m_threshold = Page::makeButton(this, tr("Th&reshold…"), u"trendsThreshold"_s, {});
+    ranges->addWidget(m_threshold);
+    connect(m_threshold, &QPushButton::clicked, this, &TrendsToolbar::thresholdWanted);
     const auto menuButton = [this, ranges](const QString &text, const QString &name, const QString &tip) {
         QPushButton *button = Page::makeButton(this, text, name, tip);
         button->setMenu(new QMenu(text, button)); // the title is used where this becomes a submenu
@@ -104,6 +107,11 @@ void TrendsToolbar::fillChartMenu()
             action, &QAction::triggered, this, [this, id](bool isShown) { m_model.setChartShown(id, isShown); },
             Qt::QueuedConnection);
     }
+}
+
+void TrendsToolbar::offerThreshold(bool isOffered)
+{
+    m_threshold->setVisible(isOffered);
 }
 
 void TrendsToolbar::showRange()

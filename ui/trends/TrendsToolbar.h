@@ -31,9 +31,11 @@ public:
     QMenu *exportMenu() const { return m_exportMenu; }
     void showRange();
     void fillChartMenu();
+    void offerThreshold(bool isOffered);
 
 Q_SIGNALS:
     void exportWanted(rollcall::TrendsToolbar::Format format);
+    void thresholdWanted();
 
 private:
     void addRanges(WrapLayout &line);
@@ -46,6 +48,7 @@ private:
     SegmentedSwitch *m_spans = nullptr;
     QPushButton *m_back = nullptr;
     QPushButton *m_now = nullptr;
+    QPushButton *m_threshold = nullptr;
     QPushButton *m_charts = nullptr;
     QMenu *m_chartMenu = nullptr;
     QMenu *m_exportMenu = nullptr;

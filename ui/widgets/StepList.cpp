@@ -122,7 +122,9 @@ void StepList::addResults(QVBoxLayout &layout, const QString &results)
     if (rows.empty())
         return layout.addWidget(makeLabel(results, Label::Role::Caption));
     auto *table = new QGridLayout;
-    layout.addLayout(table);
+    auto *fold = new Fold(m_theme, tr("How to read the output"), this);
+    fold->body()->addLayout(table);
+    layout.addWidget(fold);
     table->setHorizontalSpacing(m_theme.unit(1.5));
     table->setVerticalSpacing(m_theme.unit(0.25));
     table->setColumnStretch(0, 2);

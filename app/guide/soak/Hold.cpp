@@ -78,9 +78,7 @@ GateResult resultOf(const Comparison &comparison)
     if (!isUnclear && !awaitsTest && isCovered)
         return gates::result(
             GateResult::Verdict::Holds,
-            QT_TRANSLATE_NOOP("Wording",
-                              "Nothing is clearly worse. Activities with enough requests to compare: {count}."),
-            {{u"count"_s, qint64(compared)}});
+            QT_TRANSLATE_NOOP("Wording", "No activity with enough requests to compare is clearly worse than before."));
     if (!isUnclear && test.result == CanaryTest::Result::Passed)
         return gates::result(GateResult::Verdict::Holds,
                              QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare, but the canary has "

@@ -51,17 +51,18 @@ public:
         const Argument common{"common", *groups.common()};
         if (odd.size() == 2)
             return groups.isEveryone()
-                       ? s.say({QT_TR_N_NOOP("{nodes} runs {version}, {others} {theirs}, the other {count} {common}"),
-                                "{nodes} run {version}, {others} {theirs}, the other {count} {common}"},
-                               first, {nodes, version, others, theirs, count, common})
-                       : s.say({QT_TR_N_NOOP("{nodes} runs {version}, {others} {theirs}, {count} others {common}"),
-                                "{nodes} run {version}, {others} {theirs}, {count} others {common}"},
+                       ? s.say(
+                             {QT_TR_N_NOOP("{nodes} runs {version}, {others} {theirs}, the other {count} run {common}"),
+                              "{nodes} run {version}, {others} {theirs}, the other {count} run {common}"},
+                             first, {nodes, version, others, theirs, count, common})
+                       : s.say({QT_TR_N_NOOP("{nodes} runs {version}, {others} {theirs}, {count} others run {common}"),
+                                "{nodes} run {version}, {others} {theirs}, {count} others run {common}"},
                                first, {nodes, version, others, theirs, count, common});
-        return groups.isEveryone() ? s.say({QT_TR_N_NOOP("{nodes} runs {version}, the other {count} {common}"),
-                                            "{nodes} run {version}, the other {count} {common}"},
+        return groups.isEveryone() ? s.say({QT_TR_N_NOOP("{nodes} runs {version}, the other {count} run {common}"),
+                                            "{nodes} run {version}, the other {count} run {common}"},
                                            first, {nodes, version, count, common})
-                                   : s.say({QT_TR_N_NOOP("{nodes} runs {version}, {count} others {common}"),
-                                            "{nodes} run {version}, {count} others {common}"},
+                                   : s.say({QT_TR_N_NOOP("{nodes} runs {version}, {count} others run {common}"),
+                                            "{nodes} run {version}, {count} others run {common}"},
                                            first, {nodes, version, count, common});
     }
 
@@ -124,8 +125,8 @@ public:
 
     static QString configBrief(const FindingText &s)
     {
-        return s.say({s.has(u"mayBeFromStart") ? QT_TR_NOOP("another configuration hash")
-                                               : QT_TR_NOOP("another configuration")});
+        return s.say(
+            {s.has(u"mayBeFromStart") ? QT_TR_NOOP("another configuration hash") : QT_TR_NOOP("settings differ")});
     }
 
     static QString config(const FindingText &s)

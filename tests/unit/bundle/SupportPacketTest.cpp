@@ -58,7 +58,7 @@ TEST(SupportPacket, NodesInFoldersAreCompared)
     EXPECT_EQ(judgement.findings.back().name(), u"version.unsupported"_s);
     const FileFinding *version = find(judgement.findings, "version.mismatch");
     ASSERT_TRUE(version);
-    EXPECT_EQ(version->message, u"mm-2 runs 10.10.1, the other two 10.11.2."_s);
+    EXPECT_EQ(version->message, u"mm-2 runs 10.10.1, the other two run 10.11.2."_s);
     const FileFinding *pool = find(judgement.findings, "log.database_pool_exhausted");
     ASSERT_TRUE(pool);
     EXPECT_EQ(pool->nodes, QStringList{u"mm-3"_s});

@@ -151,11 +151,12 @@ TEST(RecordedIncidents, ErrorsFromBeforeTheWatch)
 
 TEST(RecordedIncidents, AnUpgradeOfAllButOne)
 {
-    expectLines("upgrade-all-but-one", {
-                                           {"06:54:40", "06:54:50", "ok All 3 nodes are healthy on 5.35.4."},
-                                           {"06:55:22", "06:55:45", "critical app1 runs 5.35.4, the other two 5.36.1."},
-                                           {"06:55:59", "06:56:20", "ok All 3 nodes are healthy on 5.36.1."},
-                                       });
+    expectLines("upgrade-all-but-one",
+                {
+                    {"06:54:40", "06:54:50", "ok All 3 nodes are healthy on 5.35.4."},
+                    {"06:55:22", "06:55:45", "critical app1 runs 5.35.4, the other two run 5.36.1."},
+                    {"06:55:59", "06:56:20", "ok All 3 nodes are healthy on 5.36.1."},
+                });
 }
 
 TEST(RecordedIncidents, AnUpgradeNodeByNode)
@@ -163,8 +164,8 @@ TEST(RecordedIncidents, AnUpgradeNodeByNode)
     expectLines("upgrade-one-at-a-time",
                 {
                     {"06:58:00", "06:58:05", "ok All 3 nodes are healthy on 5.35.4."},
-                    {"06:59:29", "06:59:50", "critical app1 runs 5.36.1, the other two 5.35.4."},
-                    {"07:01:35", "07:01:55", "critical app3 runs 5.35.4, the other two 5.36.1."},
+                    {"06:59:29", "06:59:50", "critical app1 runs 5.36.1, the other two run 5.35.4."},
+                    {"07:01:35", "07:01:55", "critical app3 runs 5.35.4, the other two run 5.36.1."},
                     {"07:03:42", "07:04:00", "ok All 3 nodes are healthy on 5.36.1."},
                 });
 }

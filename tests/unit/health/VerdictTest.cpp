@@ -145,9 +145,9 @@ TEST(Verdict, OddVersion)
     Bench bench(5);
     bench.pingAll();
     bench.ping(4, u"10.10.1"_s);
-    EXPECT_EQ(bench.verdict(), u"app4 runs 10.10.1, the other four 10.11.2."_s);
+    EXPECT_EQ(bench.verdict(), u"app4 runs 10.10.1, the other four run 10.11.2."_s);
     bench.ping(5, u"10.10.2"_s);
-    EXPECT_EQ(bench.verdict(), u"app4 runs 10.10.1, app5 10.10.2, the other three 10.11.2."_s);
+    EXPECT_EQ(bench.verdict(), u"app4 runs 10.10.1, app5 10.10.2, the other three run 10.11.2."_s);
 }
 
 TEST(Verdict, OddVersionBesideADeadNode)
@@ -181,7 +181,7 @@ TEST(Verdict, OddVersionThatFailsRequestsIsOneClause)
     bench.requests(2, 6000, 20);
     bench.requests(3, 6000, 360);
     EXPECT_EQ(bench.findings(), lines("critical version.mismatch app3", "warning errors.above_peers app3"));
-    EXPECT_EQ(bench.verdict(), u"app3 runs 10.10.1, the other two 10.11.2; app3 answers 34 % of its API requests "
+    EXPECT_EQ(bench.verdict(), u"app3 runs 10.10.1, the other two run 10.11.2; app3 answers 34 % of its API requests "
                                "with an error (the others 0 %); requests fail seemingly at random."_s);
 }
 
@@ -193,7 +193,7 @@ TEST(Verdict, OddVersionWithGoroutinesIsOneClause)
     bench.goroutines(1, 400);
     bench.goroutines(2, 400);
     bench.goroutines(3, 1900);
-    EXPECT_EQ(bench.verdict(), u"app3 runs 10.10.1, the other two 10.11.2; app3 has 1900 goroutines (the others "
+    EXPECT_EQ(bench.verdict(), u"app3 runs 10.10.1, the other two run 10.11.2; app3 has 1900 goroutines (the others "
                                "about 400)."_s);
 }
 
@@ -357,7 +357,7 @@ TEST(Verdict, HostileVersionsStayText)
     Bench bench(3);
     bench.pingAll();
     bench.ping(3, u"<b>\u202E%1\n10"_s);
-    EXPECT_EQ(bench.verdict(), u"app3 runs <b><U+202E>%1<U+000A>10, the other two 10.11.2."_s);
+    EXPECT_EQ(bench.verdict(), u"app3 runs <b><U+202E>%1<U+000A>10, the other two run 10.11.2."_s);
 }
 
 TEST(Verdict, IsTranslatable)

@@ -252,4 +252,8 @@ TEST(PrivateFiles, OutlastTheProgramAndFollowChangesToTheirEntry)
     EXPECT_EQ(ask(first, u"office"_s).value(), Secret("two"));
     EXPECT_FALSE(ask(first, u"chat"_s).ok());
     EXPECT_EQ(folder.entryList(QDir::Files | QDir::Hidden).size(), 1);
+
+    vault.write(u"alerts"_s, Secret("three"), count);
+    ASSERT_TRUE(test::waitFor([&] { return succeeded == 4; }));
+    EXPECT_EQ(ask(first, u"alerts"_s).value(), Secret("three")) << "the choice holds for later secrets";
 }

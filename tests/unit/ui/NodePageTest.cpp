@@ -87,7 +87,7 @@ TEST_F(NodePageTest, ColumnsOfProbesHoldWhatStandsInThem)
     theme.setTextScale(1);
     window().resize(1280, 800);
     window().showNode(key, {0});
-    child<QTabWidget>("nodeTabs").setCurrentIndex(2);
+    child<QTabWidget>("nodeTabs").setCurrentIndex(1);
     settle();
     const QFontMetrics metrics(theme.font(Theme::Text::Body));
     for (int row = 0; row < probes().model()->rowCount(); ++row) {
@@ -116,7 +116,7 @@ TEST_F(NodePageTest, OpensOnAnOverviewWithTheNodesOwnChart)
         ASSERT_EQ(lines.size(), 1U);
         EXPECT_EQ(lines.front().colour, theme.colours().chartLine(target));
         EXPECT_TRUE(child<QWidget>("nodeFigures").isVisible());
-        child<QTabWidget>("nodeTabs").setCurrentIndex(3);
+        child<QTabWidget>("nodeTabs").setCurrentIndex(1);
     }
 }
 
@@ -164,9 +164,11 @@ TEST_F(NodePageTest, SaysWhatIsUnknownAndWhy)
 {
     const ClusterKey key = clusters.add(nodes(2).forbiddenToken());
     window().showNode(key, {0});
-    EXPECT_THAT(child<QPlainTextEdit>("unknowns").toPlainText().toStdString(),
-                testing::HasSubstr("sysconsole_read_environment_high_availability"));
-    EXPECT_THAT(child<QTabWidget>("nodeTabs").tabText(1).toStdString(), testing::StartsWith("&Unknown ("));
+    const QAbstractItemModel &facts = *child<QTableView>("facts").model();
+    EXPECT_FALSE(facts
+                     .match(facts.index(0, 1), Qt::DisplayRole, u"sysconsole_read_environment_high_availability"_s, 1,
+                            Qt::MatchContains)
+                     .isEmpty());
 }
 
 TEST_F(NodePageTest, F5AsksThisNodeAndOnTheBoardAll)

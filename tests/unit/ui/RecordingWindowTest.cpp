@@ -202,14 +202,9 @@ TEST_F(RecordingWindowTest, TrendsGoToTheMomentAndTheirThresholdStays)
     auto &page = *made.window().findChild<TrendsPage *>();
     ASSERT_TRUE(waitFor([&page] { return page.model().stage() == TrendsModel::Stage::Data; }));
     settle();
-    const QString moment = trends::momentText(recording().shownMoment().toMSecsSinceEpoch());
-    EXPECT_TRUE(textOf("trendsWhen").endsWith(moment)) << qPrintable(textOf("trendsWhen"));
+    EXPECT_EQ(page.model().range().to, recording().shownMoment().toMSecsSinceEpoch());
     EXPECT_FALSE(page.findChild<QPushButton *>(u"trendsNow"_s)->toolTip().contains(u"now"_s));
-    for (const char *name : {"trendsThreshold", "trendsSetThreshold"}) {
-        auto *field = page.findChild<QWidget *>(QString::fromLatin1(name));
-        EXPECT_FALSE(field->isEnabled()) << name;
-        EXPECT_TRUE(field->toolTip().contains(u"recording"_s)) << name;
-    }
+    EXPECT_FALSE(page.findChild<QWidget *>(u"trendsThreshold"_s)->isVisible());
     EXPECT_TRUE(page.charts().front()->content().isThresholdFixed);
 }
 
@@ -364,7 +359,7 @@ TEST_F(RecordingWindowTest, OpensByTheMenuAndLooksLikeOne)
 {
     prompts.filesToOpen = {*s_path, *s_path, *s_path};
     window();
-    press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
+    press(Qt::Key_O, Qt::ControlModifier);
     EXPECT_EQ(prompts.filesToOpen.size(), 2U);
     window().files().openFile(*s_path); // while that is still being read
     ASSERT_TRUE(waitFor([this] { return recordings.windows().size() == 1; }));

@@ -460,7 +460,7 @@ TEST_F(ShellTest, ChoosingAViewLeadsToTheBoard)
 TEST_F(ShellTest, ANarrowProbeTableDropsColumnsInsteadOfCuttingAll)
 {
     whole.open({800, 600}).showNode(whole.key, {0});
-    child<QTabWidget>("nodeTabs").setCurrentIndex(2);
+    child<QTabWidget>("nodeTabs").setCurrentIndex(1);
     whole.settle();
     const auto &probes = child<QTableView>("probes");
     EXPECT_GT(probes.columnWidth(2), probes.fontMetrics().horizontalAdvance(u"Answered"_s) + theme.unit(1.5));

@@ -17,13 +17,12 @@
 
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QInputDialog>
 #include <QLabel>
-#include <QListWidget>
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
 #include <QSignalSpy>
-#include <QSpinBox>
 #include <QTableView>
 #include <QToolButton>
 
@@ -227,23 +226,19 @@ TEST_F(TrendsPageTest, DigitsToggleAndDoubleClickIsolates)
     press(Qt::Key_1);
     ASSERT_EQ(chart().content().lines.size(), 1U);
     EXPECT_EQ(chart().content().lines[0].colour, colour(1)); // it keeps its colour
-    auto &legend = child<QListWidget>("trendNodes");
-    EXPECT_EQ(legend.item(0)->checkState(), Qt::Unchecked);
     press(Qt::Key_1, Qt::AltModifier);
     ASSERT_EQ(chart().content().lines.size(), 1U);
     EXPECT_EQ(chart().content().lines[0].name, u"app1"_s);
     press(Qt::Key_1, Qt::AltModifier);
     EXPECT_EQ(chart().content().lines.size(), 2U);
-    const QPoint second = legend.visualItemRect(legend.item(1)).center();
-    QTest::mouseClick(legend.viewport(), Qt::LeftButton, {}, second);
-    EXPECT_FALSE(trends().isVisible(u"app2"_s));
-    QTest::keyClick(&legend, Qt::Key_Space);
-    EXPECT_TRUE(trends().isVisible(u"app2"_s));
-    QTest::mousePress(legend.viewport(), Qt::LeftButton, {}, second);
-    QTest::mouseDClick(legend.viewport(), Qt::LeftButton, {}, second);
-    QTest::mouseRelease(legend.viewport(), Qt::LeftButton, {}, second);
-    settle();
-    EXPECT_EQ(trends().isolated(), u"app2"_s);
+}
+
+void enterThreshold(QWidget &page, int value)
+{
+    page.findChild<QPushButton *>(u"trendsThreshold"_s)->click();
+    QInputDialog *dialog = page.findChildren<QInputDialog *>().last();
+    dialog->setIntValue(value);
+    dialog->accept();
 }
 
 TEST_F(TrendsPageTest, TheThresholdIsDraggedAndConfirmedInProduction)
@@ -258,13 +253,11 @@ TEST_F(TrendsPageTest, TheThresholdIsDraggedAndConfirmedInProduction)
     EXPECT_EQ(moved.size(), 1);
     EXPECT_EQ(chart().content().threshold, clusters.thresholds[0]);
     prompts.confirms = false;
-    child<QSpinBox>("trendsThreshold").setValue(700);
-    child<QPushButton>("trendsSetThreshold").click();
+    enterThreshold(page(), 700);
     EXPECT_EQ(clusters.thresholds.size(), 1U);
     prompts.confirms = true;
     clusters.thresholdError = u"The file is read-only."_s;
-    child<QSpinBox>("trendsThreshold").setValue(700);
-    child<QPushButton>("trendsSetThreshold").click();
+    enterThreshold(page(), 700);
     ASSERT_EQ(prompts.errors.size(), 1U);
     EXPECT_EQ(prompts.errors[0].text, u"The file is read-only."_s);
     EXPECT_EQ(moved.size(), 1);
@@ -274,8 +267,7 @@ TEST_F(TrendsPageTest, OutsideProductionTheThresholdNeedsNoQuestion)
 {
     fill();
     open(ClusterFile::Environment::Test);
-    child<QSpinBox>("trendsThreshold").setValue(700);
-    child<QPushButton>("trendsSetThreshold").click();
+    enterThreshold(page(), 700);
     EXPECT_TRUE(prompts.questions.isEmpty());
     EXPECT_EQ(clusters.thresholds, std::vector<int>{700});
 }
@@ -286,7 +278,6 @@ TEST_F(TrendsPageTest, KeysJumpToEvents)
     open();
     press(Qt::Key_BracketLeft);
     EXPECT_EQ(trends().crosshair(), now - 40 * Minute);
-    EXPECT_EQ(child<QListWidget>("trendsEvents").currentRow(), 0);
     EXPECT_TRUE(window().findChild<Announcer *>()->text().contains(u"app2 restarted"_s));
     press(Qt::Key_N);
     EXPECT_TRUE(window().findChild<Announcer *>()->text().contains(u"No later event"_s));
@@ -331,7 +322,8 @@ TEST_F(TrendsPageTest, EveryGestureIsInTheMenuOfAChartWithItsKey)
     // By key no place is meant, and so no value; with the mouse it is the one under the pointer.
     EXPECT_EQ(menu(QContextMenuEvent::Keyboard, {}).findChild<QAction *>(u"menuThresholdHere"_s), nullptr);
     pick(u"menuThreshold"_s);
-    EXPECT_EQ(window().focusWidget(), &child<QSpinBox>("trendsThreshold"));
+    EXPECT_TRUE(child<QInputDialog>("trendsThresholdDialog").isVisible());
+    child<QInputDialog>("trendsThresholdDialog").reject();
     QMenu &here = menu(QContextMenuEvent::Mouse, at(now - 30 * Minute, 550));
     here.findChild<QAction *>(u"menuThresholdHere"_s)->trigger();
     ASSERT_EQ(clusters.thresholds.size(), 1U);
@@ -339,9 +331,6 @@ TEST_F(TrendsPageTest, EveryGestureIsInTheMenuOfAChartWithItsKey)
     EXPECT_TRUE(here.actions().contains(child<QPushButton>("trendsExport").menu()->menuAction()));
     here.close();
     EXPECT_FALSE(chart().accessibleDescription().isEmpty());
-    window().resize(1280, 800);
-    settle();
-    EXPECT_TRUE(child<QLabel>("trendsHint").isVisible());
 }
 
 TEST_F(TrendsPageTest, TheCrosshairGoesWithADragAndWithThePointer)
@@ -366,57 +355,10 @@ TEST_F(TrendsPageTest, TabGoesAsThePageIsRead)
     fill();
     open();
     const QList<QWidget *> chain = tabStops(window());
-    const QList<QWidget *> wanted{&child<QWidget>("trendsOverview"),
-                                  &child<QWidget>("trendSpan1"),
-                                  &child<QWidget>("trendsExport"),
-                                  &chart(0),
-                                  &chart(1),
-                                  &child<QWidget>("trendNodes"),
-                                  &child<QWidget>("trendsPrevious"),
-                                  &child<QWidget>("trendsEvents")};
+    const QList<QWidget *> wanted{&child<QWidget>("trendsOverview"), &child<QWidget>("trendSpan1"),
+                                  &child<QWidget>("trendsExport"), &chart(0), &chart(1)};
     for (qsizetype i = 1; i < wanted.size(); ++i)
         EXPECT_LT(chain.indexOf(wanted[i - 1]), chain.indexOf(wanted[i])) << wanted[i]->objectName().toStdString();
-}
-
-TEST_F(TrendsPageTest, SaysThatThereAreNoEventsOnlyOnceTheyAreRead)
-{
-    fill();
-    source.events.clear();
-    source.isHeld = true;
-    open();
-    const auto saysNone = [this] {
-        settle();
-        return std::ranges::any_of(page().findChildren<QLabel *>(), [](const QLabel *label) {
-            return label->isVisible() && label->text() == u"No events";
-        });
-    };
-    source.release();
-    ASSERT_EQ(trends().stage(), TrendsModel::Stage::Data);
-    EXPECT_FALSE(saysNone());
-    source.isHeld = false;
-    source.release();
-    EXPECT_TRUE(saysNone());
-}
-
-TEST_F(TrendsPageTest, EventsAreNotCutOff)
-{
-    fill();
-    source.events = {{now - 40 * Minute, HistoryEvent::Kind::VersionChange,
-                      u"mattermost-application-server-rack-17-slot-03"_s,
-                      QJsonObject{{u"from"_s, u"10.11.1"_s}, {u"to"_s, u"10.11.2"_s}}}};
-    open();
-    auto &list = child<QListWidget>("trendsEvents");
-    ASSERT_EQ(list.count(), 1);
-    const QRect place = list.visualItemRect(list.item(0));
-    EXPECT_LE(place.width(), list.viewport()->width());
-    // As high as all of the text is in that width: a date, and what takes several lines.
-    const QFontMetrics metrics(list.font());
-    const QString text = list.item(0)->text();
-    const QRect needed = metrics.boundingRect(QRect(0, 0, place.width() - theme.unit(1.5), 10'000),
-                                              Qt::TextWordWrap | Qt::TextWrapAnywhere, text);
-    EXPECT_GT(needed.height(), 3 * metrics.height());
-    EXPECT_GE(place.height(), needed.height());
-    EXPECT_FALSE(text.contains(u"…"_s));
 }
 
 TEST_F(TrendsPageTest, ExportsWhatIsSeen)

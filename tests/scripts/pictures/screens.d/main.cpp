@@ -68,10 +68,10 @@ void boards(const MakeStage &make)
         stage->take(u"node-down"_s);
         stage->window().showNode(key, {3});
         stage->take(u"node-findings"_s);
-        stage->window().findChild<QTabWidget *>(u"nodeTabs"_s)->setCurrentIndex(3);
+        stage->window().findChild<QTabWidget *>(u"nodeTabs"_s)->setCurrentIndex(1);
         stage->take(u"node-facts"_s);
         stage->window().showNode(key, {5});
-        stage->window().findChild<QTabWidget *>(u"nodeTabs"_s)->setCurrentIndex(2);
+        stage->window().findChild<QTabWidget *>(u"nodeTabs"_s)->setCurrentIndex(1);
         stage->take(u"node-proxy"_s);
     }
     {
