@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-file(GLOB model_sources CONFIGURE_DEPENDS models/*.cpp models/*.h)
+file(GLOB_RECURSE model_sources CONFIGURE_DEPENDS models/*.cpp models/*.h)
 add_library(rollcall_models STATIC ${model_sources})
 target_link_libraries(rollcall_models PUBLIC rollcall_report rollcall_alerts rollcall_guide)
 target_include_directories(rollcall_models PUBLIC ${CMAKE_SOURCE_DIR})

@@ -6,9 +6,9 @@
 #include "health/wording/Wording.h"
 #include "history/ClusterHistory.h"
 #include "ui/Notifications.h"
-#include "ui/models/BundleSessions.h"
-#include "ui/models/GuideSessions.h"
-#include "ui/models/GuideWords.h"
+#include "ui/models/bundle/BundleSessions.h"
+#include "ui/models/guide/GuideSessions.h"
+#include "ui/models/guide/GuideWords.h"
 #include "ui/shell/Shell.h"
 
 #include <QApplication>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/CommandPalette.h"
 
-#include "ui/parts/Card.h"
 #include "ui/theme/StateShape.h"
+#include "ui/widgets/Card.h"
 
 #include <QKeyEvent>
 #include <QLabel>

@@ -6,7 +6,7 @@
 #include "ui/ExtraMenu.h"
 #include "ui/Page.h"
 #include "ui/Prompts.h"
-#include "ui/models/Timeline.h"
+#include "ui/models/shell/Timeline.h"
 #include "ui/theme/Theme.h"
 
 #include <QMainWindow>

@@ -5,7 +5,7 @@
 #include "base/Utc.h"
 #include "ui/Prompts.h"
 #include "ui/models/ClusterHandle.h"
-#include "ui/models/Headline.h"
+#include "ui/models/shell/Headline.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

@@ -4,8 +4,8 @@
 
 #include "ui/dialogs/WrappingDialog.h"
 #include "ui/help/Help.h"
-#include "ui/parts/ButtonRole.h"
 #include "ui/theme/MonoFont.h"
+#include "ui/widgets/ButtonRole.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/Recordings.h"
 
-#include "ui/models/OpenedBundle.h"
+#include "ui/models/bundle/OpenedBundle.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/TimeBar.h"
 #include "ui/widgets/TimeSlider.h"

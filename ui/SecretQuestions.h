@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/ClusterSecrets.h"
+#include "ui/models/setup/ClusterSecrets.h"
 
 #include <QSet>
 

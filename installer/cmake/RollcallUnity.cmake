@@ -12,8 +12,7 @@ set(ROLLCALL_COMPILED_ALONE
     tests/unit/health/StateTypesTest.cpp
     tests/unit/products/GitLabReportTest.cpp
     tests/unit/products/GitLabTest.cpp
-    ui/models/BeliefMatrix.cpp
-    ui/models/ComparisonModel.cpp)
+    ui/models/gossip/BeliefMatrix.cpp)
 
 # rollcall_private_names(FILE RESULT)
 # What the file declares in unnamed namespaces, each as NAME:MEANING. Two files agree on a meaning only with the same

@@ -13,7 +13,7 @@
 #include "ui/Recordings.h"
 #include "ui/bundle/BundlePage.h"
 #include "ui/compare/ComparePage.h"
-#include "ui/models/OpenedBundle.h"
+#include "ui/models/bundle/OpenedBundle.h"
 #include "ui/shell/Shell.h"
 
 #include <QApplication>

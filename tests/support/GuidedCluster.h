@@ -6,7 +6,7 @@
 #include "support/FakeHosts.h"
 #include "support/FixtureClusters.h"
 #include "support/WaitFor.h"
-#include "ui/models/GuideSessions.h"
+#include "ui/models/guide/GuideSessions.h"
 #include "unit/guide/RolloutBench.h"
 
 #include <QTemporaryDir>

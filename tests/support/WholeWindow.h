@@ -9,8 +9,8 @@
 #include "support/WaitFor.h"
 #include "ui/MainWindow.h"
 #include "ui/Notifications.h"
-#include "ui/models/BundleSessions.h"
-#include "ui/models/GuideSessions.h"
+#include "ui/models/bundle/BundleSessions.h"
+#include "ui/models/guide/GuideSessions.h"
 #include "ui/shell/Shell.h"
 
 #include <QTemporaryDir>

@@ -8,9 +8,9 @@
 #include "cluster/MailForms.h"
 #include "secrets/SecretVault.h"
 #include "ui/dialogs/DialogLayout.h"
-#include "ui/models/ClusterDraft.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Label.h"
+#include "ui/models/setup/ClusterDraft.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 #include <QPointer>

@@ -9,8 +9,8 @@
 #include "ui/Prompts.h"
 #include "ui/alerts/ChannelForm.h"
 #include "ui/alerts/CommandTestLabel.h"
-#include "ui/models/ClusterChange.h"
-#include "ui/parts/ButtonRole.h"
+#include "ui/models/setup/ClusterChange.h"
+#include "ui/widgets/ButtonRole.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Ids.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/Label.h"
 
 namespace rollcall {
 

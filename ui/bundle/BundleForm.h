@@ -3,7 +3,7 @@
 #pragma once
 
 #include "bundle/BundleJob.h"
-#include "ui/models/TrendsModel.h"
+#include "ui/models/trends/TrendsModel.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

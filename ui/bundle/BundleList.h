@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/BundleTables.h"
+#include "ui/models/bundle/BundleTables.h"
 #include "ui/theme/Theme.h"
 #include <QListView>
 

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/BundleSessions.h"
-#include "ui/models/BundleTables.h"
-#include "ui/models/GuideSheet.h"
+#include "ui/models/bundle/BundleSessions.h"
+#include "ui/models/bundle/BundleTables.h"
+#include "ui/models/guide/GuideSheet.h"
 
 class QBoxLayout;
 class QPlainTextEdit;

@@ -5,10 +5,10 @@
 #include "ui/models/Words.h"
 #include "ui/panels/ProblemSheet.h"
 #include "ui/panels/ProblemView.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/EmptyState.h"
-#include "ui/parts/ScrollArea.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/EmptyState.h"
+#include "ui/widgets/ScrollArea.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include <QBoxLayout>
 #include <QScrollBar>
 

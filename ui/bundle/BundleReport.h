@@ -4,7 +4,7 @@
 
 #include "ui/Page.h"
 #include "ui/bundle/FileViewer.h"
-#include "ui/models/BundleTables.h"
+#include "ui/models/bundle/BundleTables.h"
 
 namespace rollcall {
 

@@ -7,8 +7,8 @@
 #include "redaction/Redaction.h"
 #include "redaction/RedactionStream.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 #include <QBoxLayout>
 

@@ -4,7 +4,7 @@
 
 #include "bundle/BundleFile.h"
 #include "ui/models/TextTable.h"
-#include "ui/parts/Card.h"
+#include "ui/widgets/Card.h"
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>

@@ -4,10 +4,10 @@
 
 #include "bundle/findings/Readme.h"
 #include "ui/bundle/BundleReport.h"
-#include "ui/models/OpenedBundle.h"
 #include "ui/models/Words.h"
-#include "ui/parts/Label.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/models/bundle/OpenedBundle.h"
+#include "ui/widgets/Label.h"
+#include "ui/widgets/SegmentedSwitch.h"
 
 #include <QBoxLayout>
 #include <QProgressBar>

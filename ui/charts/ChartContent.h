@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/IncidentBands.h"
-#include "ui/models/TrendCharts.h"
+#include "ui/models/incidents/IncidentBands.h"
+#include "ui/models/trends/TrendCharts.h"
 
 #include <QColor>
 #include <optional>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/charts/TrendContent.h"
 
-#include "ui/models/TrendsModel.h"
+#include "ui/models/trends/TrendsModel.h"
 #include "ui/theme/MixedColour.h"
 
 #include <algorithm>

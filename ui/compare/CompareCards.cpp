@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/CompareCards.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/Fold.h"
-#include "ui/parts/ItemViews.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/Fold.h"
+#include "ui/widgets/ItemViews.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/TextGridView.h"
 #include <QPushButton>
 #include <QVBoxLayout>

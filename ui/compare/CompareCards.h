@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/CompareSheet.h"
-#include "ui/parts/ScrollArea.h"
+#include "ui/models/compare/CompareSheet.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/ScrollArea.h"
 
 namespace rollcall {
 

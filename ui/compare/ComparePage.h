@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/CompareReader.h"
+#include "ui/models/compare/CompareReader.h"
 
 class QComboBox;
 class QLineEdit;

@@ -4,7 +4,7 @@
 
 #include "trust/Agreement.h"
 #include "ui/Prompts.h"
-#include "ui/models/ClusterForms.h"
+#include "ui/models/setup/ClusterForms.h"
 #include "ui/theme/Theme.h"
 
 #include <QDialog>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/ClusterForms.h"
+#include "ui/models/setup/ClusterForms.h"
 
 #include <QWidget>
 

@@ -5,8 +5,8 @@
 #include "secrets/SecretVault.h"
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/help/Help.h"
-#include "ui/parts/Label.h"
 #include "ui/setup/DatabaseFields.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 #include <QCheckBox>
 #include <QDialogButtonBox>

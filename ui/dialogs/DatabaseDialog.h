@@ -3,8 +3,8 @@
 #pragma once
 
 #include "ui/dialogs/WrappingDialog.h"
-#include "ui/models/ClusterDraft.h"
-#include "ui/models/DatabaseAddress.h"
+#include "ui/models/setup/ClusterDraft.h"
+#include "ui/models/setup/DatabaseAddress.h"
 
 class QPushButton;
 

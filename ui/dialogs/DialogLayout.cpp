@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/DialogLayout.h"
-#include "ui/parts/Card.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/Card.h"
 
 namespace rollcall {
 

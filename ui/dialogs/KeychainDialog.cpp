@@ -6,9 +6,9 @@
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/dialogs/SecretDialog.h"
 #include "ui/help/Help.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/ItemViews.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/ItemViews.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 

@@ -4,7 +4,7 @@
 
 #include "ui/Prompts.h"
 #include "ui/dialogs/WrappingDialog.h"
-#include "ui/models/ClusterSecrets.h"
+#include "ui/models/setup/ClusterSecrets.h"
 
 class QLabel;
 class QListWidget;

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/KeysDialog.h"
 #include "ui/dialogs/DialogLayout.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/ScrollArea.h"
+#include "ui/widgets/Card.h"
 #include "ui/widgets/Mnemonic.h"
+#include "ui/widgets/ScrollArea.h"
 
 #include <QAction>
 #include <QDialogButtonBox>

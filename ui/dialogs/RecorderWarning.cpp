@@ -3,7 +3,7 @@
 #include "ui/dialogs/RecorderWarning.h"
 
 #include "alerts/ClusterAlerts.h"
-#include "ui/parts/MarkedLine.h"
+#include "ui/widgets/MarkedLine.h"
 
 #include <QBoxLayout>
 

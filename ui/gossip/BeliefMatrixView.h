@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/BeliefModel.h"
+#include "ui/models/gossip/BeliefModel.h"
 #include "ui/theme/Theme.h"
 
 #include <QTableView>

@@ -5,10 +5,10 @@
 #include "diagnosis/Diagnosis.h"
 #include "document/MarkdownWriter.h"
 #include "ui/gossip/BeliefMatrixView.h"
-#include "ui/models/MembersModel.h"
 #include "ui/models/Words.h"
+#include "ui/models/gossip/MembersModel.h"
 #include "ui/panels/CardLinesView.h"
-#include "ui/parts/ButtonRole.h"
+#include "ui/widgets/ButtonRole.h"
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QVBoxLayout>

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "health/wording/Wording.h"
-#include "ui/models/BeliefModel.h"
+#include "ui/models/gossip/BeliefModel.h"
 #include "ui/panels/CardLine.h"
-#include "ui/parts/Card.h"
+#include "ui/widgets/Card.h"
 
 #include <QPersistentModelIndex>
 

@@ -4,8 +4,8 @@
 
 #include "health/wording/Wording.h"
 #include "ui/Page.h"
-#include "ui/models/MembersModel.h"
-#include "ui/parts/Card.h"
+#include "ui/models/gossip/MembersModel.h"
+#include "ui/widgets/Card.h"
 
 class QBoxLayout;
 class QPushButton;

@@ -3,12 +3,12 @@
 #include "ui/gossip/MembershipCard.h"
 
 #include "platform/BackgroundTask.h"
-#include "ui/models/MembersModel.h"
-#include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
+#include "ui/models/gossip/MembersModel.h"
+#include "ui/models/shell/Timeline.h"
 #include "ui/panels/CardLinesView.h"
-#include "ui/parts/BarStripView.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/BarStripView.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 
 #include <QGridLayout>

@@ -5,7 +5,7 @@
 #include "document/BarStrip.h"
 #include "history/recording/MembershipHistory.h"
 #include "platform/Job.h"
-#include "ui/parts/Card.h"
+#include "ui/widgets/Card.h"
 
 class QGridLayout;
 

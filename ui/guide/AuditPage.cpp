@@ -7,12 +7,12 @@
 #include "platform/SavedFile.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/SheetColumn.h"
-#include "ui/models/GuideSections.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/Label.h"
+#include "ui/models/guide/GuideSections.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Card.h"
 #include "ui/widgets/GuideMarkView.h"
 #include "ui/widgets/HostConsent.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QClipboard>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/GuideDraft.h"
+#include "ui/models/guide/GuideDraft.h"
 
 namespace rollcall {
 

@@ -5,7 +5,7 @@
 #include "guide/run/KeptFetch.h"
 #include "trust/HostAgreement.h"
 #include "ui/guide/TrialDialog.h"
-#include "ui/models/GuideWords.h"
+#include "ui/models/guide/GuideWords.h"
 #include "ui/widgets/HostConsent.h"
 
 namespace rollcall {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/GuideSheet.h"
+#include "ui/models/guide/GuideSheet.h"
 #include "ui/theme/Theme.h"
 #include <QPushButton>
 

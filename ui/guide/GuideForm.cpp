@@ -6,9 +6,9 @@
 #include "guide/plan/DataPlan.h"
 #include "guide/procedure/WantedSettings.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/ButtonRole.h"
 #include "ui/widgets/FieldRow.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Mnemonic.h"
 
 #include <QBoxLayout>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/GuideDraft.h"
+#include "ui/models/guide/GuideDraft.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

@@ -4,7 +4,7 @@
 
 #include "ui/guide/ConditionSpeaker.h"
 #include "ui/guide/DraftActions.h"
-#include "ui/models/GuideSheet.h"
+#include "ui/models/guide/GuideSheet.h"
 
 #include <QMap>
 

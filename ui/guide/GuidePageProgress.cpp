@@ -10,11 +10,11 @@
 #include "ui/guide/RunMap.h"
 #include "ui/guide/SheetColumn.h"
 #include "ui/guide/Stepper.h"
-#include "ui/models/BoardShape.h"
-#include "ui/models/GuideSections.h"
-#include "ui/models/GuideWords.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/Label.h"
+#include "ui/models/board/BoardShape.h"
+#include "ui/models/guide/GuideSections.h"
+#include "ui/models/guide/GuideWords.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 
 #include <QBoxLayout>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "guide/procedure/Script.h"
-#include "ui/models/GuideSheet.h"
+#include "ui/models/guide/GuideSheet.h"
 #include "ui/theme/Theme.h"
 #include <QWidget>
 

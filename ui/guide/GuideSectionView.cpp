@@ -3,9 +3,9 @@
 #include "ui/guide/GuideSectionView.h"
 #include "ui/guide/GuideRowView.h"
 #include "ui/guide/SheetLine.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/Fold.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/Fold.h"
 #include "ui/widgets/GuideMarkView.h"
 #include <QAccessible>
 #include <QBoxLayout>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/GuideSheet.h"
-#include "ui/parts/Label.h"
+#include "ui/models/guide/GuideSheet.h"
+#include "ui/widgets/Label.h"
 #include <QWidget>
 
 class QVBoxLayout;

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/GuideRowView.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/Fold.h"
 #include "ui/theme/FlatStyle.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/Fold.h"
 #include "ui/widgets/TabOrder.h"
 #include <QBoxLayout>
 #include <QKeyEvent>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/guide/GuideSectionView.h"
-#include "ui/parts/ScrollArea.h"
+#include "ui/widgets/ScrollArea.h"
 #include <QMap>
 
 namespace rollcall {

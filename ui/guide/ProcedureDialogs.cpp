@@ -11,9 +11,9 @@
 #include "guide/rollout/RolloutReport.h"
 #include "guide/run/ScriptExport.h"
 #include "platform/SavedFile.h"
-#include "ui/models/GuideSections.h"
-#include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
+#include "ui/models/guide/GuideSections.h"
+#include "ui/models/guide/GuideWords.h"
 
 #include <QJsonDocument>
 #include <QPointer>

@@ -4,8 +4,8 @@
 
 #include "ui/Page.h"
 #include "ui/guide/ReviewView.h"
-#include "ui/models/GuideDraft.h"
-#include "ui/models/GuideSessions.h"
+#include "ui/models/guide/GuideDraft.h"
+#include "ui/models/guide/GuideSessions.h"
 
 #include <set>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/ReleasesButton.h"
 
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 
 #include <QPushButton>

@@ -5,10 +5,10 @@
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/SheetColumn.h"
 #include "ui/help/Help.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/ItemViews.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/ItemViews.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QBoxLayout>

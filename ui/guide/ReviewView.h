@@ -4,7 +4,7 @@
 
 #include "guide/run/RunListing.h"
 #include "ui/Prompts.h"
-#include "ui/models/GuideSheet.h"
+#include "ui/models/guide/GuideSheet.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/SheetColumn.h"
-#include "ui/parts/Card.h"
+#include "ui/widgets/Card.h"
 #include "ui/widgets/WrapLayout.h"
 #include <QBoxLayout>
 #include <QStyle>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/Stepper.h"
 
-#include "ui/parts/Label.h"
 #include "ui/widgets/GuideMarkView.h"
+#include "ui/widgets/Label.h"
 
 #include <QBoxLayout>
 #include <QPainter>

@@ -9,8 +9,8 @@
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/help/Help.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 
 #include <QDialogButtonBox>

@@ -3,9 +3,9 @@
 #include "ui/help/HelpWindow.h"
 
 #include "ui/help/HelpBrowser.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/ItemViews.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/ItemViews.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/Speech.h"
 
 #include <QBoxLayout>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/incidents/IncidentList.h"
-#include "ui/parts/ItemViews.h"
 #include "ui/theme/StateShape.h"
+#include "ui/widgets/ItemViews.h"
 #include "ui/widgets/Speech.h"
 #include <QClipboard>
 #include <QGuiApplication>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/IncidentsModel.h"
+#include "ui/models/incidents/IncidentsModel.h"
 #include "ui/theme/Theme.h"
 #include <QListView>
 

@@ -4,8 +4,8 @@
 
 #include "report/Account.h"
 #include "ui/Page.h"
-#include "ui/parts/Label.h"
-#include "ui/parts/ScrollArea.h"
+#include "ui/widgets/Label.h"
+#include "ui/widgets/ScrollArea.h"
 
 namespace rollcall {
 

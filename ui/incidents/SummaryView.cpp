@@ -4,9 +4,9 @@
 
 #include "report/period/PeriodSummary.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/models/LocalPeriodStyle.h"
-#include "ui/parts/BarStripView.h"
-#include "ui/parts/Label.h"
+#include "ui/models/incidents/LocalPeriodStyle.h"
+#include "ui/widgets/BarStripView.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QVBoxLayout>

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "report/period/PeriodInput.h"
-#include "ui/parts/ScrollArea.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/ScrollArea.h"
 
 #include <QGridLayout>
 

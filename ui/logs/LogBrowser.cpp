@@ -6,11 +6,11 @@
 #include "ui/logs/LogEntryCard.h"
 #include "ui/logs/LogListView.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/EmptyState.h"
-#include "ui/parts/ItemViews.h"
-#include "ui/parts/Label.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/EmptyState.h"
+#include "ui/widgets/ItemViews.h"
+#include "ui/widgets/Label.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QComboBox>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/logs/LogEntryCard.h"
-#include "ui/parts/ButtonRole.h"
+#include "ui/widgets/ButtonRole.h"
 #include <QBoxLayout>
 #include <QTextTable>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/LogModels.h"
-#include "ui/parts/Card.h"
+#include "ui/models/logs/LogModels.h"
+#include "ui/widgets/Card.h"
 #include <QPushButton>
 #include <QTextEdit>
 

@@ -5,7 +5,7 @@
 #include "base/PlainText.h"
 #include "logs/LogTime.h"
 #include "ui/models/Words.h"
-#include "ui/parts/Card.h"
+#include "ui/widgets/Card.h"
 
 #include <QMouseEvent>
 #include <QPainter>

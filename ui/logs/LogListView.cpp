@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/logs/LogListView.h"
-#include "ui/models/LogModels.h"
-#include "ui/parts/Chip.h"
-#include "ui/parts/ItemViews.h"
+#include "ui/models/logs/LogModels.h"
+#include "ui/widgets/Chip.h"
+#include "ui/widgets/ItemViews.h"
 #include "ui/widgets/Speech.h"
 #include <QClipboard>
 #include <QGuiApplication>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/BundleSessions.h"
+#include "ui/models/bundle/BundleSessions.h"
 #include "watch/LogTails.h"
 
 #include <QPointer>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/Timeline.h"
+#include "ui/models/shell/Timeline.h"
 #include "watch/replay/RecordingReader.h"
 
 #include <QTemporaryDir>

@@ -3,8 +3,8 @@
 #include "ui/node/NodeCharts.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TrendContent.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/EmptyState.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/EmptyState.h"
 #include <QGridLayout>
 #include <QVBoxLayout>
 

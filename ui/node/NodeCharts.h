@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/TrendsModel.h"
+#include "ui/models/trends/TrendsModel.h"
 
 class QGridLayout;
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/node/NodeFiguresCard.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/WrapLayout.h"
 #include <QVBoxLayout>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/NodeFigures.h"
-#include "ui/parts/Card.h"
+#include "ui/models/node/NodeFigures.h"
+#include "ui/widgets/Card.h"
 
 namespace rollcall {
 

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/node/NodeProblemsCard.h"
 #include "diagnosis/Diagnosis.h"
-#include "ui/models/CopyText.h"
 #include "ui/models/Words.h"
+#include "ui/models/node/CopyText.h"
 #include "ui/panels/ProblemView.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/Fold.h"
-#include "ui/parts/ItemViews.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/Fold.h"
+#include "ui/widgets/ItemViews.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/TextGridView.h"
 #include <QHeaderView>
 #include <QPushButton>

@@ -4,7 +4,7 @@
 
 #include "ui/Page.h"
 #include "ui/panels/ProblemSheet.h"
-#include "ui/parts/Card.h"
+#include "ui/widgets/Card.h"
 
 namespace rollcall {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/BoardModel.h"
+#include "ui/models/board/BoardModel.h"
 #include "ui/tiles/TileLayout.h"
 
 #include <QList>

@@ -4,7 +4,7 @@
 
 #include "ui/Page.h"
 #include "ui/dialogs/RecordingDialog.h"
-#include "ui/models/IncidentsModel.h"
+#include "ui/models/incidents/IncidentsModel.h"
 
 class QComboBox;
 class QPushButton;

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/FactsModel.h"
-#include "ui/models/ProbeTableModel.h"
+#include "ui/models/node/FactsModel.h"
+#include "ui/models/node/ProbeTableModel.h"
 
 class QBoxLayout;
 class QPlainTextEdit;

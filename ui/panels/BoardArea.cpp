@@ -8,9 +8,9 @@
 #include "ui/panels/ProblemCard.h"
 #include "ui/panels/TrendPanel.h"
 #include "ui/panels/UsersPanel.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/Label.h"
 #include "ui/tiles/BoardView.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/Label.h"
 #include <QPainter>
 #include <QScopedValueRollback>
 #include <QVBoxLayout>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/BoardTools.h"
-#include "ui/parts/Label.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/Label.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include <QHBoxLayout>
 
 using namespace Qt::StringLiterals;

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/CardLinesView.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/MarkedLine.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/MarkedLine.h"
 #include "ui/widgets/Prose.h"
 #include <QBoxLayout>
 #include <QPainter>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/Panel.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/ScrollArea.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/ScrollArea.h"
 #include <QApplication>
 #include <QPainter>
 #include <QVBoxLayout>

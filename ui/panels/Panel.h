@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/parts/Card.h"
+#include "ui/widgets/Card.h"
 
 class QAbstractButton;
 

@@ -6,7 +6,7 @@
 #include "ui/models/Words.h"
 #include "ui/panels/CardLinesView.h"
 #include "ui/panels/PartStrip.h"
-#include "ui/parts/ScrollArea.h"
+#include "ui/widgets/ScrollArea.h"
 
 #include <QAbstractButton>
 #include <QVBoxLayout>

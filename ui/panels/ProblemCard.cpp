@@ -4,12 +4,12 @@
 #include "history/ClusterHistory.h"
 #include "incidents/IncidentStory.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
-#include "ui/models/GuideSessions.h"
+#include "ui/models/guide/GuideSessions.h"
 #include "ui/panels/ProblemChooser.h"
 #include "ui/panels/ProblemSheet.h"
 #include "ui/panels/ProblemView.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/ScrollArea.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/ScrollArea.h"
 #include "ui/widgets/WrapLayout.h"
 #include <QScrollBar>
 #include <QVBoxLayout>

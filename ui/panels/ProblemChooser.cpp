@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/ProblemChooser.h"
 #include "health/wording/Phrases.h"
-#include "ui/models/PartGroup.h"
 #include "ui/models/Words.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/models/board/PartGroup.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include <QAbstractButton>
 #include <QHBoxLayout>
 

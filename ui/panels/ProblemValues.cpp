@@ -5,8 +5,8 @@
 #include "health/state/Databases.h"
 #include "health/tracking/BeliefBlocks.h"
 #include "health/wording/Phrases.h"
-#include "ui/models/TileContent.h"
 #include "ui/models/Words.h"
+#include "ui/models/board/TileContent.h"
 #include <QJsonArray>
 
 using namespace Qt::StringLiterals;

@@ -3,7 +3,7 @@
 #include "ui/panels/ProblemView.h"
 #include "ui/panels/CardLinesView.h"
 #include "ui/panels/ProblemSheet.h"
-#include "ui/parts/Fold.h"
+#include "ui/widgets/Fold.h"
 #include "ui/widgets/StepList.h"
 #include <QClipboard>
 #include <QGuiApplication>

@@ -6,8 +6,8 @@
 #include "health/catalogue/Entry.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TrendContent.h"
-#include "ui/models/TrendCharts.h"
-#include "ui/parts/Label.h"
+#include "ui/models/trends/TrendCharts.h"
+#include "ui/widgets/Label.h"
 
 #include <QAbstractButton>
 #include <QBoxLayout>

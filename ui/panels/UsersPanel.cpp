@@ -4,8 +4,8 @@
 
 #include "history/samples/ObservationSamples.h"
 #include "ui/panels/UsersTable.h"
-#include "ui/parts/Label.h"
 #include "ui/widgets/HostConsent.h"
+#include "ui/widgets/Label.h"
 
 #include <QAbstractButton>
 #include <QBoxLayout>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/UsersModel.h"
+#include "ui/models/board/UsersModel.h"
 #include "ui/panels/Panel.h"
 
 namespace rollcall {

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/UsersTable.h"
 
-#include "ui/parts/ItemViews.h"
 #include "ui/theme/StateShape.h"
+#include "ui/widgets/ItemViews.h"
 
 #include <QHeaderView>
 #include <QPainter>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/ConnectionReportView.h"
 
-#include "ui/parts/Label.h"
-#include "ui/parts/MarkedLine.h"
 #include "ui/widgets/CommandBox.h"
+#include "ui/widgets/Label.h"
+#include "ui/widgets/MarkedLine.h"
 #include "ui/widgets/WrapLayout.h"
 #include "ui/widgets/WrappedLabel.h"
 

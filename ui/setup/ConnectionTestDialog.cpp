@@ -4,8 +4,8 @@
 
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/help/Help.h"
-#include "ui/parts/ScrollArea.h"
 #include "ui/setup/ConnectionReportView.h"
+#include "ui/widgets/ScrollArea.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrappedLabel.h"
 

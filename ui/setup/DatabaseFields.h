@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/ClusterDraft.h"
-#include "ui/models/DatabaseAddress.h"
+#include "ui/models/setup/ClusterDraft.h"
+#include "ui/models/setup/DatabaseAddress.h"
 
 #include <QCheckBox>
 #include <QLineEdit>

@@ -3,8 +3,8 @@
 #include "ui/setup/PastedListView.h"
 
 #include "base/PlainText.h"
-#include "ui/parts/ItemViews.h"
 #include "ui/setup/ConnectionReportView.h"
+#include "ui/widgets/ItemViews.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrappedLabel.h"
 

@@ -3,8 +3,8 @@
 #include "ui/shell/Accessibility.h"
 
 #include "ui/charts/TimeChart.h"
-#include "ui/parts/BarStripView.h"
 #include "ui/shell/RailButton.h"
+#include "ui/widgets/BarStripView.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/TimeSlider.h"
 

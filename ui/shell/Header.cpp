@@ -5,8 +5,8 @@
 #include "diagnosis/ProblemWording.h"
 #include "ui/dialogs/WrappingDialog.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/MarkedLine.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/MarkedLine.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/StateMark.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/Headline.h"
+#include "ui/models/shell/Headline.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/Timeline.h"
+#include "ui/models/shell/Timeline.h"
 #include "ui/shell/ViewState.h"
 
 #include <deque>

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/FlatStyle.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/ItemViews.h"
 #include "ui/theme/MixedColour.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/ItemViews.h"
 
 #include <QApplication>
 #include <QKeyEvent>

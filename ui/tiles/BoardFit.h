@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/BoardModel.h"
+#include "ui/models/board/BoardModel.h"
 #include "ui/tiles/BoardLayout.h"
 #include "ui/tiles/ShapeDiagram.h"
 #include "ui/tiles/TilePainter.h"

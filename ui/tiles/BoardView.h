@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/BoardCaptions.h"
-#include "ui/models/BoardModel.h"
-#include "ui/models/BoardShape.h"
+#include "ui/models/board/BoardCaptions.h"
+#include "ui/models/board/BoardModel.h"
+#include "ui/models/board/BoardShape.h"
 #include "ui/tiles/BoardFit.h"
 
 #include <QListView>

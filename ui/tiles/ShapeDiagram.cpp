@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/tiles/ShapeDiagram.h"
 
-#include "ui/models/BoardModel.h"
+#include "ui/models/board/BoardModel.h"
 #include "ui/theme/StateShape.h"
 
 #include <QPainter>

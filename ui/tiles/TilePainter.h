@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/TileContent.h"
+#include "ui/models/board/TileContent.h"
 #include "ui/theme/StateShape.h"
 #include "ui/theme/Theme.h"
 #include "ui/tiles/TileLayout.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/charts/TimeChart.h"
-#include "ui/models/TrendsModel.h"
+#include "ui/models/trends/TrendsModel.h"
 #include "ui/theme/Theme.h"
 
 #include <QScrollArea>

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "ui/Page.h"
-#include "ui/models/StackGroupsModel.h"
-#include "ui/models/StackReadings.h"
+#include "ui/models/trends/StackGroupsModel.h"
+#include "ui/models/trends/StackReadings.h"
 
 class QBoxLayout;
 class QComboBox;

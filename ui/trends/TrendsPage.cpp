@@ -6,15 +6,15 @@
 #include "history/samples/ObservationSamples.h"
 #include "platform/SavedFile.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/models/Timeline.h"
-#include "ui/models/TrendsCsv.h"
 #include "ui/models/Words.h"
-#include "ui/parts/EmptyState.h"
-#include "ui/parts/Label.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/models/shell/Timeline.h"
+#include "ui/models/trends/TrendsCsv.h"
 #include "ui/trends/ChartGrid.h"
 #include "ui/trends/StacksView.h"
+#include "ui/widgets/EmptyState.h"
+#include "ui/widgets/Label.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/SegmentedSwitch.h"
 
 #include <QBuffer>
 #include <QInputDialog>

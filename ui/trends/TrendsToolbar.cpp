@@ -4,7 +4,7 @@
 
 #include "ui/Page.h"
 #include "ui/models/Words.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QMenu>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "platform/Job.h"
-#include "ui/models/ChangesModel.h"
+#include "ui/models/compare/ChangesModel.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

@@ -3,9 +3,9 @@
 #include "ui/widgets/CommandBox.h"
 
 #include "health/wording/Wording.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/Label.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/Label.h"
 
 #include <QBoxLayout>
 

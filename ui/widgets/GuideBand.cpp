@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/GuideBand.h"
 
-#include "ui/models/GuideWords.h"
+#include "ui/models/guide/GuideWords.h"
 #include "ui/widgets/NoticeBar.h"
 
 #include <QVBoxLayout>

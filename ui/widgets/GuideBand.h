@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/GuideSessions.h"
+#include "ui/models/guide/GuideSessions.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/IncidentTimeline.h"
+#include "ui/models/incidents/IncidentTimeline.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/NoticeBar.h"
 
-#include "ui/parts/ButtonRole.h"
+#include "ui/widgets/ButtonRole.h"
 #include "ui/widgets/Speech.h"
 
 #include <QAccessible>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/parts/Label.h"
+#include "ui/widgets/Label.h"
 
 namespace rollcall {
 

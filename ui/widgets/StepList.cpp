@@ -4,8 +4,8 @@
 
 #include "bundle/collect/BundleSource.h"
 #include "health/wording/ResultRows.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/Fold.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/Fold.h"
 #include "ui/widgets/HostConsent.h"
 #include "ui/widgets/OutputBox.h"
 #include "ui/widgets/Prose.h"

@@ -4,8 +4,8 @@
 
 #include "health/wording/Wording.h"
 #include "ui/Page.h"
-#include "ui/parts/Label.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/Label.h"
 
 #include <QWidget>
 

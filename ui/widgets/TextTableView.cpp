@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/TextTableView.h"
 
-#include "ui/parts/ItemViews.h"
 #include "ui/theme/StateShape.h"
+#include "ui/widgets/ItemViews.h"
 #include "ui/widgets/Speech.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 #include "ui/widgets/TimeBar.h"
 
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
+#include "ui/widgets/ButtonRole.h"
 #include "ui/widgets/Mnemonic.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/TimeSlider.h"

@@ -13,13 +13,13 @@
 #include "trust/Agreements.h"
 #include "trust/TrustPlan.h"
 #include "ui/MainWindow.h"
-#include "ui/models/BundleSessions.h"
-#include "ui/models/GuideSessions.h"
 #include "ui/models/WatchedClusters.h"
 #include "ui/models/Words.h"
+#include "ui/models/bundle/BundleSessions.h"
+#include "ui/models/guide/GuideSessions.h"
 #include "ui/panels/ProblemCard.h"
-#include "ui/parts/Fold.h"
 #include "ui/shell/Shell.h"
+#include "ui/widgets/Fold.h"
 #include "watch/Watches.h"
 
 #include <QAbstractItemView>

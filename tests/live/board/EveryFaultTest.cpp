@@ -7,8 +7,8 @@
 #include "support/ClippedText.h"
 #include "support/PrintTo.h"
 #include "support/WholeWindow.h"
-#include "ui/models/PartGroup.h"
 #include "ui/models/Words.h"
+#include "ui/models/board/PartGroup.h"
 #include "ui/pages/BoardPage.h"
 #include <QAbstractButton>
 #include <QApplication>

@@ -5,8 +5,8 @@
 #include "support/VirtualCommand.h"
 #include "trust/Agreements.h"
 #include "trust/TrustPlan.h"
-#include "ui/models/GuideSessions.h"
 #include "ui/models/WatchedClusters.h"
+#include "ui/models/guide/GuideSessions.h"
 #include "watch/Watches.h"
 
 #include <QAbstractItemModelTester>

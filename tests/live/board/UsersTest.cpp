@@ -9,7 +9,7 @@
 #include "ui/charts/TimeChart.h"
 #include "ui/incidents/IncidentChart.h"
 #include "ui/models/RecordedCluster.h"
-#include "ui/models/UsersModel.h"
+#include "ui/models/board/UsersModel.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/trends/TrendsPage.h"
 #include "ui/widgets/Speech.h"

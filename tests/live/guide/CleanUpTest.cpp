@@ -4,7 +4,7 @@
 #include "guide/plan/CleanUp.h"
 #include "guide/plan/KeptList.h"
 #include "support/CommandBench.h"
-#include "ui/models/GuideSections.h"
+#include "ui/models/guide/GuideSections.h"
 #include "unit/guide/RolloutBench.h"
 
 #include <gmock/gmock.h>

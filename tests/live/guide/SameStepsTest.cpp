@@ -8,7 +8,7 @@
 #include "live/commands/PingCluster.h"
 #include "live/commands/Program.h"
 #include "support/PrintTo.h"
-#include "ui/models/GuideDraft.h"
+#include "ui/models/guide/GuideDraft.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -11,7 +11,7 @@
 #include "guide/rollout/SavedGoroutines.h"
 #include "health/state/EvidenceJson.h"
 #include "health/state/PlannedWorkJson.h"
-#include "ui/models/GuideSections.h"
+#include "ui/models/guide/GuideSections.h"
 #include "watch/replay/Replay.h"
 
 #include <QJsonDocument>

@@ -7,7 +7,7 @@
 #include "support/TestCertificates.h"
 #include "trust/HostAgreement.h"
 #include "trust/TrustPlan.h"
-#include "ui/parts/CodeBlock.h"
+#include "ui/widgets/CodeBlock.h"
 
 #include <QCheckBox>
 #include <QDirIterator>

@@ -6,10 +6,10 @@
 #include "support/HostileServer.h"
 #include "support/Places.h"
 #include "trust/HostAgreement.h"
-#include "ui/models/GuideDraft.h"
-#include "ui/parts/CodeBlock.h"
+#include "ui/models/guide/GuideDraft.h"
 #include "ui/setup/page/SetupProgress.h"
 #include "ui/shell/Shell.h"
+#include "ui/widgets/CodeBlock.h"
 #include "watch/LogTails.h"
 
 #include <QCheckBox>

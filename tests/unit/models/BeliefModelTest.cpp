@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/BeliefModel.h"
+#include "ui/models/gossip/BeliefModel.h"
 #include "support/FixtureClusters.h"
 #include "support/PrintTo.h"
 #include "ui/models/Words.h"

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/ClusterDraft.h"
+#include "ui/models/setup/ClusterDraft.h"
 
 #include "cluster/ClusterKeys.h"
 #include "support/Places.h"
 #include "support/PrintTo.h"
-#include "ui/models/ClusterForms.h"
+#include "ui/models/setup/ClusterForms.h"
 
 #include <QFile>
 #include <gtest/gtest.h>

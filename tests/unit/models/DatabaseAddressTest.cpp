@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/DatabaseAddress.h"
+#include "ui/models/setup/DatabaseAddress.h"
 #include "support/PrintTo.h"
-#include "ui/models/ClusterDraft.h"
+#include "ui/models/setup/ClusterDraft.h"
 #include <gtest/gtest.h>
 
 using namespace Qt::StringLiterals;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/FixtureClusters.h"
 #include "support/PrintTo.h"
-#include "ui/models/FactsModel.h"
+#include "ui/models/node/FactsModel.h"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/GuideDraft.h"
+#include "ui/models/guide/GuideDraft.h"
 #include "products/mattermost/Mattermost.h"
 #include "support/PrintTo.h"
 #include "support/StateFixtures.h"
 #include "support/WaitFor.h"
-#include "ui/models/GuideSections.h"
+#include "ui/models/guide/GuideSections.h"
 
 #include <algorithm>
 #include <gmock/gmock.h>

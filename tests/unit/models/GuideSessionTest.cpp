@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/GuidedCluster.h"
 #include "support/PrintTo.h"
-#include "ui/models/GuideSections.h"
+#include "ui/models/guide/GuideSections.h"
 
 #include <algorithm>
 #include <gmock/gmock.h>

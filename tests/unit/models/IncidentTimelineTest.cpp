@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/IncidentTimeline.h"
+#include "ui/models/incidents/IncidentTimeline.h"
 
 #include "base/Utc.h"
 #include "support/PrintTo.h"
-#include "ui/models/IncidentsModel.h"
 #include "ui/models/Words.h"
+#include "ui/models/incidents/IncidentsModel.h"
 
 #include <gmock/gmock.h>
 

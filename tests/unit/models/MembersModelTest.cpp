@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/MembersModel.h"
+#include "ui/models/gossip/MembersModel.h"
 
 #include "support/PrintTo.h"
 #include "support/StateFixtures.h"

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/NodeComparison.h"
+#include "ui/models/compare/NodeComparison.h"
 
 #include "health/state/FileSettings.h"
 #include "support/NodeConfigs.h"
 #include "support/PrintTo.h"
-#include "ui/models/NodeFigures.h"
+#include "ui/models/node/NodeFigures.h"
 
 #include <gmock/gmock.h>
 

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/FixtureClusters.h"
 #include "support/PrintTo.h"
-#include "ui/models/CopyText.h"
-#include "ui/models/FactsModel.h"
-#include "ui/models/ProbeTableModel.h"
 #include "ui/models/Words.h"
+#include "ui/models/node/CopyText.h"
+#include "ui/models/node/FactsModel.h"
+#include "ui/models/node/ProbeTableModel.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>

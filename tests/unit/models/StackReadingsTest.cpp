@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/StackReadings.h"
+#include "ui/models/trends/StackReadings.h"
 
 #include "bundle/collect/BundleSource.h"
 #include "products/CollectBuilder.h"
@@ -8,7 +8,7 @@
 #include "support/LeakInspection.h"
 #include "support/PrintTo.h"
 #include "support/StateFixtures.h"
-#include "ui/models/StackGroupsModel.h"
+#include "ui/models/trends/StackGroupsModel.h"
 
 #include <gtest/gtest.h>
 

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/StoredTrends.h"
+#include "ui/models/trends/StoredTrends.h"
 
 #include "history/samples/SampleStore.h"
 #include "support/FixtureClusters.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"
-#include "ui/models/BoardModel.h"
+#include "ui/models/board/BoardModel.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>

@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/models/TrendsModel.h"
+#include "ui/models/trends/TrendsModel.h"
 #include "history/samples/SampleStore.h"
 #include "support/FixtureClusters.h"
 #include "support/PrintTo.h"
 #include "support/Settle.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"
-#include "ui/models/TrendsCsv.h"
+#include "ui/models/trends/TrendsCsv.h"
 
 #include <QCoreApplication>
 #include <QSignalSpy>

@@ -12,8 +12,8 @@
 #include "ui/Notifications.h"
 #include "ui/alerts/ChannelForm.h"
 #include "ui/alerts/ChannelSettings.h"
-#include "ui/models/ClusterSecrets.h"
 #include "ui/models/WatchedClusters.h"
+#include "ui/models/setup/ClusterSecrets.h"
 #include <QApplication>
 #include <QComboBox>
 #include <QSettings>

@@ -3,10 +3,10 @@
 #include "WindowFixture.h"
 #include "cluster/RuleSettings.h"
 #include "support/ClippedText.h"
-#include "ui/models/BoardShape.h"
+#include "ui/models/board/BoardShape.h"
 #include "ui/panels/ProblemSheet.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include "ui/widgets/Speech.h"
 #include <QClipboard>
 #include <QComboBox>

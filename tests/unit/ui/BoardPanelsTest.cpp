@@ -5,7 +5,7 @@
 #include "cluster/RuleSettings.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TimePlot.h"
-#include "ui/parts/MarkedLine.h"
+#include "ui/widgets/MarkedLine.h"
 
 using namespace rollcall;
 using namespace rollcall::test;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/PrintTo.h"
 #include "support/WholeWindow.h"
-#include "ui/models/PartGroup.h"
+#include "ui/models/board/PartGroup.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/tiles/BoardView.h"
 #include "ui/widgets/Speech.h"

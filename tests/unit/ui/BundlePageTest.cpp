@@ -14,12 +14,12 @@
 #include "ui/bundle/FileViewer.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/logs/LogBrowser.h"
-#include "ui/models/LogModels.h"
-#include "ui/models/OpenedBundle.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/EmptyState.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/models/bundle/OpenedBundle.h"
+#include "ui/models/logs/LogModels.h"
 #include "ui/shell/Shell.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/EmptyState.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include "ui/widgets/Speech.h"
 
 #include <QApplication>

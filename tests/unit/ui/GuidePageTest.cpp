@@ -5,8 +5,8 @@
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/RepeatGuard.h"
-#include "ui/models/TileContent.h"
-#include "ui/parts/ButtonRole.h"
+#include "ui/models/board/TileContent.h"
+#include "ui/widgets/ButtonRole.h"
 #include "ui/widgets/NoticeBar.h"
 
 #include <QCheckBox>

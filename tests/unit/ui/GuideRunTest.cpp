@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "GuidePageFixture.h"
 #include "health/state/EvidenceJson.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/CodeBlock.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/CodeBlock.h"
 
 #include <QCheckBox>
 #include <QClipboard>

@@ -3,8 +3,8 @@
 #include "bundle/archive/OpenedFiles.h"
 #include "support/BundleFixture.h"
 #include "support/Places.h"
-#include "ui/parts/SegmentedSwitch.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/TimeBar.h"
 

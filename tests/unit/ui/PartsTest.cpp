@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/Label.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/Label.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include "ui/widgets/TabOrder.h"
 #include "unit/ui/WindowFixture.h"
 

@@ -9,8 +9,8 @@
 #include "ui/dialogs/RecordingDialog.h"
 #include "ui/models/Words.h"
 #include "ui/pages/IncidentsPage.h"
-#include "ui/parts/SegmentedSwitch.h"
 #include "ui/widgets/ChangesPanel.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include "ui/widgets/TextTableView.h"
 
 #include <QComboBox>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/SettingsPage.h"
 #include "WindowFixture.h"
-#include "ui/parts/Card.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/Card.h"
+#include "ui/widgets/SegmentedSwitch.h"
 #include <QAction>
 #include <QMenu>
 #include <QPushButton>

@@ -7,7 +7,7 @@
 #include "support/StrictMessages.h"
 #include "ui/CommandPalette.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/models/GuideDraft.h"
+#include "ui/models/guide/GuideDraft.h"
 #include "ui/shell/Rail.h"
 #include "ui/trends/TrendsPage.h"
 

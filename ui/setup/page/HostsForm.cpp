@@ -11,10 +11,10 @@
 #include "setup/ContainerSearch.h"
 #include "setup/HostPurposes.h"
 #include "trust/HostAgreement.h"
-#include "ui/models/DatabaseAddress.h"
 #include "ui/models/Words.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/Fold.h"
+#include "ui/models/setup/DatabaseAddress.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/Fold.h"
 
 #include <QCheckBox>
 #include <QFileInfo>

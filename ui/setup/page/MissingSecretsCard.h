@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/ClusterSecrets.h"
-#include "ui/parts/Card.h"
+#include "ui/models/setup/ClusterSecrets.h"
+#include "ui/widgets/Card.h"
 
 #include <QFormLayout>
 #include <QLineEdit>

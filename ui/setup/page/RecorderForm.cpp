@@ -9,10 +9,10 @@
 #include "cluster/FieldForms.h"
 #include "trust/HostAgreement.h"
 #include "ui/models/Words.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/Fold.h"
-#include "ui/parts/MarkedLine.h"
 #include "ui/setup/page/MissingSecretsCard.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/Fold.h"
+#include "ui/widgets/MarkedLine.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "setup/recorder/RecorderMachine.h"
-#include "ui/parts/ButtonRole.h"
 #include "ui/setup/page/SetupForm.h"
+#include "ui/widgets/ButtonRole.h"
 
 #include <QCheckBox>
 

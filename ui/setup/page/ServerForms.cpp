@@ -12,9 +12,9 @@
 #include "trust/Agreements.h"
 #include "trust/TrustPlan.h"
 #include "ui/models/Words.h"
-#include "ui/parts/CodeBlock.h"
-#include "ui/parts/Fold.h"
 #include "ui/setup/DatabaseFields.h"
+#include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/Fold.h"
 
 #include <QJsonArray>
 

@@ -7,9 +7,9 @@
 #include "trust/OwnChange.h"
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/CodeBlock.h"
 #include "ui/setup/ConnectionReportView.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/CodeBlock.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 

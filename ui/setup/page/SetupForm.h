@@ -6,8 +6,8 @@
 #include "setup/ConnectionTest.h"
 #include "setup/JumpRoute.h"
 #include "setup/LoginTest.h"
-#include "ui/models/ClusterChange.h"
-#include "ui/parts/Label.h"
+#include "ui/models/setup/ClusterChange.h"
+#include "ui/widgets/Label.h"
 
 #include <QFormLayout>
 #include <QLineEdit>

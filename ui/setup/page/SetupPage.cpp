@@ -6,13 +6,13 @@
 #include "health/wording/CoverageWording.h"
 #include "ui/alerts/ChannelSettings.h"
 #include "ui/models/Words.h"
-#include "ui/parts/ButtonRole.h"
-#include "ui/parts/ScrollArea.h"
 #include "ui/setup/page/HostsForm.h"
 #include "ui/setup/page/MissingSecretsCard.h"
 #include "ui/setup/page/RecorderForm.h"
 #include "ui/setup/page/ServerForms.h"
 #include "ui/setup/page/SetupRowView.h"
+#include "ui/widgets/ButtonRole.h"
+#include "ui/widgets/ScrollArea.h"
 #include "ui/widgets/Speech.h"
 
 #include <QEvent>

@@ -5,7 +5,7 @@
 #include "setup/LoginTest.h"
 #include "setup/recorder/RecorderStanding.h"
 #include "ui/models/OpenClusters.h"
-#include "ui/models/SetupRows.h"
+#include "ui/models/setup/SetupRows.h"
 
 #include <QSettings>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/page/SetupRowView.h"
 
-#include "ui/parts/ButtonRole.h"
+#include "ui/widgets/ButtonRole.h"
 #include "ui/widgets/Speech.h"
 
 #include <QLineEdit>

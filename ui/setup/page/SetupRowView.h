@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/SetupRows.h"
-#include "ui/parts/MarkedLine.h"
+#include "ui/models/setup/SetupRows.h"
+#include "ui/widgets/MarkedLine.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>

@@ -7,9 +7,9 @@
 #include "support/WaitFor.h"
 #include "ui/Recordings.h"
 #include "ui/bundle/BundlePage.h"
-#include "ui/models/OpenedBundle.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/models/bundle/OpenedBundle.h"
 #include "ui/shell/Shell.h"
+#include "ui/widgets/SegmentedSwitch.h"
 
 #include <QPushButton>
 #include <QTableView>

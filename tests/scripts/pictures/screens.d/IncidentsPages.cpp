@@ -6,7 +6,7 @@
 #include "support/WaitFor.h"
 #include "ui/dialogs/RecordingDialog.h"
 #include "ui/pages/IncidentsPage.h"
-#include "ui/parts/SegmentedSwitch.h"
+#include "ui/widgets/SegmentedSwitch.h"
 
 #include <QAbstractItemView>
 #include <QJsonArray>
