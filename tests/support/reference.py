@@ -6,8 +6,7 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PRINTED, = ROOT.glob('tests/data/released/*/printed')
-UNRELEASED = re.search(r'project\(rollcall VERSION (\d+\.\d+)', (ROOT / 'CMakeLists.txt').read_text())[1]
+ROW = re.compile(r'^\| `(-[\w-]+)', re.M)
 OPTION = re.compile(r'^  (--?[a-z][a-z-]*)', re.M)
 
 
@@ -43,26 +42,16 @@ def compare(where, listed, own):
     yield from (f'{where}: the program has no {name}' for name in sorted(listed - own))
 
 
-def since_faults(where, since, is_released):
-    if (since == UNRELEASED) == is_released:
-        yield f'{where} is older than {UNRELEASED}' if is_released else f'{where} came with {UNRELEASED}'
-
-
 def option_faults(usages):
     text = page('commands.md')
-    common, demo = (dict(re.findall(r'^\| `([\w-]+)[^|]* \| ([\d.]+) \|', section(text, title), re.M))
-                    for title in ('Every command', 'The built-in cluster'))
+    common, demo = (ROW.findall(section(text, title)) for title in ('Every command', 'The built-in cluster'))
     with_demo = spans(section(text, 'The built-in cluster').partition('|')[0])
     for command, usage in usages.items():
         if command and f'### {command}\n' not in text:
             yield f'commands.md: has no section on {command}'
-        own = dict(re.findall(r'^\| `([\w-]+)[^|]* \| ([\d.]+) \|', section(text, command), re.M)) if command else {}
+        own = ROW.findall(section(text, command)) if command else []
         listed = {*common, *own, *(demo if command in with_demo else ())}
         yield from compare(f'commands.md, {command}', listed, set(OPTION.findall(usage.partition('Options:')[2])))
-        released = [option for each in PRINTED.glob(f'help/{command or "rollcall"}.txt')
-                    for option in OPTION.findall(each.read_text())]
-        for option, since in (own if command else common).items():
-            yield from since_faults(f'commands.md, {command}: {option}', since, option in released)
     procedures = re.findall(r'^  ([a-z-]+) ', usages['guide'].partition('Procedures:')[2].partition('\n\n')[0], re.M)
     yield from compare('commands.md, procedures', spans(section(text, 'guide').partition('|')[0]), set(procedures))
 
@@ -88,8 +77,6 @@ def list_faults(usages, schema):
     """The codes of findings and their severities are compared in tests/unit/health."""
     yield from option_faults(usages)
     yield from cluster_key_faults(schema)
-    for code, since in re.findall(r'^\| `(\w+\.\w+)`(?: \(([\d.]+)\))? \|', page('findings.md'), re.M):
-        yield from since_faults(f'findings.md: {code}', since, code in (PRINTED / 'codes.txt').read_text().split())
     yield from compare('plan-codes.md', column(page('plan-codes.md')),
                        in_sources(r'"(plan\.\w+)"', 'app/guide/plan/PlanReason.cpp') |
                        {'plan.' + rule['id'] for file in data('upgrade/*.json') for rule in file['rules']})

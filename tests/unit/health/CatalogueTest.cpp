@@ -69,7 +69,7 @@ TEST(Catalogue, TheHelpHasEveryCodeWithItsSeverity)
     QFile page(test::sourcePath("resources/help/findings.md"));
     ASSERT_TRUE(page.open(QFile::ReadOnly));
     const QString table = QString::fromUtf8(page.readAll());
-    static const QRegularExpression row(u"^\\| `([a-z_.]+)`(?: \\([\\d.]+\\))? \\| (\\w+) \\| .+ \\|$"_s,
+    static const QRegularExpression row(u"^\\| `([a-z_.]+)` \\| (\\w+) \\| .+ \\|$"_s,
                                         QRegularExpression::MultilineOption);
     QStringList written;
     for (auto it = row.globalMatch(table); it.hasNext();) {
