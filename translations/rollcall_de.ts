@@ -217,16 +217,12 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>GitLab mit Gitaly und Sidekiq</translation>
     </message>
     <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
-        <translation>Dies ist eine Demo mit erfundener Vorgeschichte. Im Menü Störungen lösen Sie Fehler aus oder wählen ein anderes Produkt.</translation>
-    </message>
-    <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>Dies ist eine Demo mit erfundener Vorgeschichte. Lösen Sie im Menü Störungen einen Fehler aus oder proben Sie in der Anleitung ein Upgrade.</translation>
-    </message>
-    <message>
         <source>Mattermost 10 in Docker Compose</source>
         <translation>Mattermost 10 in Docker Compose</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu.</source>
+        <translation>Dies ist eine Demo mit erfundener Vorgeschichte. Lösen Sie im Menü Störungen einen Fehler aus.</translation>
     </message>
 </context>
 <context>
@@ -547,14 +543,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>system, none, or an http:// or socks5h:// URL of host and port, without credentials</source>
         <translation>system, none oder eine http://- oder socks5h://-URL aus Host und Port, ohne Zugangsdaten</translation>
-    </message>
-    <message>
-        <source>encoded as UTF-16; save it as UTF-8</source>
-        <translation>in UTF-16 kodiert; als UTF-8 speichern</translation>
-    </message>
-    <message>
-        <source>a NUL byte; this is no text file</source>
-        <translation>ein NUL-Byte; das ist keine Textdatei</translation>
     </message>
     <message>
         <source>not UTF-8; save the file as UTF-8</source>
@@ -3721,10 +3709,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Davon hängt ab, ob ein Punkt weiter oben zutrifft.</translation>
     </message>
     <message>
-        <source>Changes that may concern you · %1</source>
-        <translation>Änderungen, die Sie betreffen könnten · %1</translation>
-    </message>
-    <message>
         <source>All steps and commands (%1)</source>
         <translation>Alle Schritte und Befehle (%1)</translation>
     </message>
@@ -3767,6 +3751,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Steps and checks</source>
         <translation>Schritte und Prüfungen</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you, and all checks</source>
+        <translation>Änderungen, die Sie betreffen könnten, und alle Prüfungen</translation>
     </message>
 </context>
 <context>
@@ -4028,13 +4016,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>No alarms in %1 clusters.</source>
         <translation>Keine Alarme in %1 Clustern.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
-        </translation>
     </message>
     <message>
         <source>Nothing was recorded before %1.</source>
@@ -5141,6 +5122,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
         <translation>die Umgebungsvariable %1 ist nicht gesetzt; entfernen Sie in %2 das Wort „export“ davor</translation>
     </message>
+    <message>
+        <source>%1 is not UTF-8 text; save it as UTF-8</source>
+        <translation>%1 ist kein UTF-8-Text; speichern Sie den Inhalt als UTF-8</translation>
+    </message>
 </context>
 <context>
     <name>SetupRow</name>
@@ -6079,10 +6064,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Versionen weichen ab</translation>
     </message>
     <message>
-        <source>another configuration</source>
-        <translation>andere Konfiguration</translation>
-    </message>
-    <message>
         <source>another client configuration</source>
         <translation>andere Client-Konfiguration</translation>
     </message>
@@ -6435,34 +6416,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>
             <numerusform>{nodes} läuft mit {version}, {others} mit {theirs}</numerusform>
             <numerusform>{nodes} laufen mit {version}, {others} mit {theirs}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes} läuft mit {version}, {others} mit {theirs}, die anderen {count} mit {common}</numerusform>
-            <numerusform>{nodes} laufen mit {version}, {others} mit {theirs}, die anderen {count} mit {common}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes} läuft mit {version}, {others} mit {theirs}, {count} andere mit {common}</numerusform>
-            <numerusform>{nodes} laufen mit {version}, {others} mit {theirs}, {count} andere mit {common}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes} läuft mit {version}, die anderen {count} mit {common}</numerusform>
-            <numerusform>{nodes} laufen mit {version}, die anderen {count} mit {common}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes} läuft mit {version}, {count} andere mit {common}</numerusform>
-            <numerusform>{nodes} laufen mit {version}, {count} andere mit {common}</numerusform>
         </translation>
     </message>
     <message>
@@ -10257,12 +10210,6 @@ Immer noch keine: Die anderen haben ihre aus einer Datei oder Umgebungsvariable,
     <message>
         <source>the database had no connection left for {nodes}</source>
         <translation>die Datenbank hatte keine Verbindung mehr für {nodes} frei</translation>
-    </message>
-    <message>
-        <source>See whether the database accepts connections.
-no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: check the network from the node.</source>
-        <translation>Prüfen, ob die Datenbank Verbindungen annimmt.
-no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie stellt sich wieder her, also warten; accepting: den Weg vom Knoten aus ansehen.</translation>
     </message>
     <message>
         <source>See the node&apos;s connections to the database.
@@ -15709,10 +15656,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Have you fixed the cause? If you cannot, roll back.</source>
         <translation>Haben Sie die Ursache behoben? Wenn das nicht geht, rollen Sie zurück.</translation>
-    </message>
-    <message>
-        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
-        <translation>Nichts ist deutlich schlechter. Aktivitäten mit genug Anfragen für einen Vergleich: {count}.</translation>
     </message>
     <message>
         <source>no requests</source>
@@ -21942,6 +21885,48 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <source>the disk of {path} on {node} has used {share} of its inodes</source>
         <translation>die Platte von {path} auf {node} hat {share} ihrer Inodes verbraucht</translation>
     </message>
+    <message>
+        <source>No activity with enough requests to compare is clearly worse than before.</source>
+        <translation>Keine Aktivität mit genug Anfragen für einen Vergleich läuft deutlich schlechter als vorher.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes} läuft mit {version}, {others} mit {theirs}, die anderen {count} mit {common}</numerusform>
+            <numerusform>{nodes} laufen mit {version}, {others} mit {theirs}, die anderen {count} mit {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes} läuft mit {version}, {others} mit {theirs}, {count} andere mit {common}</numerusform>
+            <numerusform>{nodes} laufen mit {version}, {others} mit {theirs}, {count} andere mit {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes} läuft mit {version}, die anderen {count} mit {common}</numerusform>
+            <numerusform>{nodes} laufen mit {version}, die anderen {count} mit {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes} läuft mit {version}, {count} andere mit {common}</numerusform>
+            <numerusform>{nodes} laufen mit {version}, {count} andere mit {common}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>settings differ</source>
+        <translation>Einstellungen weichen ab</translation>
+    </message>
+    <message>
+        <source>See whether the database accepts connections.
+no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
+        <translation>Prüfen, ob die Datenbank Verbindungen annimmt.
+no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie stellt sich wieder her, also warten; accepting: der Server läuft, also zählt der Fehler, den der Knoten protokolliert hat.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22638,13 +22623,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
             <numerusform>%1 von %n gesammelt, %2.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
-        <translation>
-            <numerusform>Gesammelt, aber noch nicht gespeichert. %n Stelle wurde verborgen.</numerusform>
-            <numerusform>Gesammelt, aber noch nicht gespeichert. %n Stellen wurden verborgen.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Collected, but not saved yet. There was nothing to hide.</source>
         <translation>Gesammelt, aber noch nicht gespeichert. Es gab nichts zu verbergen.</translation>
@@ -22714,6 +22692,10 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
             <numerusform>ssh schlug auf %n Knoten fehl: %1</numerusform>
             <numerusform>ssh schlug auf %n Knoten fehl: %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
+        <translation>Gesammelt, aber noch nicht gespeichert. Verborgene Geheimnisse und persönliche Angaben: %1.</translation>
     </message>
 </context>
 <context>
@@ -24343,6 +24325,10 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <source>Last migration</source>
         <translation>Letzte Migration</translation>
     </message>
+    <message>
+        <source>Not known</source>
+        <translation>Unbekannt</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::FetchedMoments</name>
@@ -25177,10 +25163,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <translation>Auswirkung für %1 unbekannt</translation>
     </message>
     <message>
-        <source>available · this month is made up</source>
-        <translation>verfügbar · dieser Monat ist erfunden</translation>
-    </message>
-    <message>
         <source>No other node does the job of %1</source>
         <translation>Kein anderer Knoten übernimmt die Aufgabe von %1</translation>
     </message>
@@ -25791,21 +25773,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
     <message>
         <source>&amp;Keep It in Memory</source>
         <translation>Im &amp;Arbeitsspeicher halten</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::LegendList</name>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>Ein- oder ausblenden: Klick oder %1. Einzeln: Doppelklick oder Alt+%1.</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>Ein- oder ausblenden: Klick. Einzeln: Doppelklick.</translation>
-    </message>
-    <message>
-        <source>Lines in the charts</source>
-        <translation>Linien in den Diagrammen</translation>
     </message>
 </context>
 <context>
@@ -26559,18 +26526,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <translation>Eigenschaften</translation>
     </message>
     <message>
-        <source>What is unknown and why</source>
-        <translation>Was unbekannt ist und warum</translation>
-    </message>
-    <message>
-        <source>Fact&amp;s</source>
-        <translation>Eigenschaf&amp;ten</translation>
-    </message>
-    <message>
-        <source>&amp;Unknown</source>
-        <translation>&amp;Unbekannt</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>Knoten</translation>
     </message>
@@ -26605,10 +26560,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
     <message>
         <source>Nothing indicates a problem.</source>
         <translation>Nichts deutet auf ein Problem hin.</translation>
-    </message>
-    <message>
-        <source>&amp;Unknown (%1)</source>
-        <translation>&amp;Unbekannt (%1)</translation>
     </message>
     <message>
         <source>This probe has no answer yet.</source>
@@ -26667,10 +26618,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <translation>Jetzt alles abfragen (F5)</translation>
     </message>
     <message>
-        <source>Everything that Rollcall asks for is known.</source>
-        <translation>Alle abgefragten Daten liegen vor.</translation>
-    </message>
-    <message>
         <source>Compare settings and software with the other nodes</source>
         <translation>Einstellungen und Software mit den anderen Knoten vergleichen</translation>
     </message>
@@ -26683,12 +26630,12 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <translation>Üb&amp;erblick</translation>
     </message>
     <message>
-        <source>Probes and A&amp;nswers</source>
-        <translation>Prüfungen und A&amp;ntworten</translation>
-    </message>
-    <message>
         <source>Chec&amp;k Now</source>
         <translation>Jetzt prü&amp;fen</translation>
+    </message>
+    <message>
+        <source>&amp;Details</source>
+        <translation>&amp;Details</translation>
     </message>
 </context>
 <context>
@@ -26950,6 +26897,10 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <source>Findings</source>
         <translation>Befunde</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::PartStrip</name>
@@ -27198,10 +27149,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <translation>Auf %1 (ssh %2)</translation>
     </message>
     <message>
-        <source>To be undone, in this order</source>
-        <translation>Rückgängig zu machen, in dieser Reihenfolge</translation>
-    </message>
-    <message>
         <source>This did not work</source>
         <translation>Das hat nicht funktioniert</translation>
     </message>
@@ -27345,6 +27292,10 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <source>&amp;Go On</source>
         <translation>&amp;Weiter</translation>
     </message>
+    <message>
+        <source>What the rollback will do, in this order</source>
+        <translation>Was das Zurückrollen tut, in dieser Reihenfolge</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27455,20 +27406,8 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <translation>Ihre Anmeldung bei Kubernetes wird nicht kopiert. Der Rekorder braucht einen eigenen Kontext „%1“.</translation>
     </message>
     <message>
-        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
-        <translation>Bis zu seinem Upgrade liest der Rekorder kein Zugriffslog und erfährt nichts von geplanten Arbeiten.</translation>
-    </message>
-    <message>
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>Der Rekorder kann das Zugriffslog nicht lesen, weil es auf diesem Computer liegt.</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
-        <translation>Bis Sie den Rekorder aktualisieren, liest er die Datenbank in ihrem Container nicht.</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
-        <translation>Bis Sie den Rekorder aktualisieren, meldet er sich nicht an den Hosts an.</translation>
     </message>
 </context>
 <context>
@@ -28663,6 +28602,10 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <source>Then</source>
         <translation>Dann</translation>
     </message>
+    <message>
+        <source>How to read the output</source>
+        <translation>So lesen Sie die Ausgabe</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StepRunner</name>
@@ -28983,26 +28926,12 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
         <translation>Goroutinen, Diagramme, Metriken, Latenz, Speicher, Leck, letzte Nacht, Schwellenwert</translation>
     </message>
     <message>
-        <source>Activities</source>
-        <translation>Aktivitäten</translation>
-    </message>
-    <message>
         <source>Sh&amp;ow All</source>
         <translation>&amp;Alle anzeigen</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsSide</name>
     <message>
-        <source>No events</source>
-        <translation>Keine Ereignisse</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>%n Ereignis</numerusform>
-            <numerusform>%n Ereignisse</numerusform>
-        </translation>
+        <source>Report a node with this many goroutines:</source>
+        <translation>Knoten ab so vielen Goroutinen melden:</translation>
     </message>
     <message>
         <source>No later event in this range</source>
@@ -29011,54 +28940,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
     <message>
         <source>No earlier event in this range</source>
         <translation>Kein früheres Ereignis in diesem Zeitraum</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>Voriges Ereignis ([ oder P)</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>Nächstes Ereignis (] oder N)</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>Ereignisse in diesem Zeitraum</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>keine</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>Schwellenwert für Goroutinen</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>S&amp;chwellenwert</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>Setzen</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>In einer Aufzeichnung lässt sich der Schwellenwert nicht ändern.</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>Knoten mit mehr Goroutinen werden gemeldet. Mit der Eingabetaste übernehmen.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 bis %2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>jetzt</translation>
     </message>
 </context>
 <context>
@@ -29146,6 +29027,10 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
     <message>
         <source>Users</source>
         <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold…</source>
+        <translation>Schwellen&amp;wert…</translation>
     </message>
 </context>
 <context>
@@ -29453,10 +29338,6 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
     <message>
         <source>Working: %1</source>
         <translation>Funktioniert: %1</translation>
-    </message>
-    <message>
-        <source>Working: %1 · Not seen lately: %2</source>
-        <translation>Funktioniert: %1 · Zuletzt nicht gesehen: %2</translation>
     </message>
 </context>
 <context>

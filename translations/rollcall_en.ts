@@ -86,13 +86,6 @@
 <context>
     <name>Headline</name>
     <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n problem(s) not confirmed yet</source>
         <translation>
             <numerusform>%n problem not confirmed yet</numerusform>
@@ -273,13 +266,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
-        <translation>
-            <numerusform>Collected, but not saved yet. %n place was hidden.</numerusform>
-            <numerusform>Collected, but not saved yet. %n places were hidden.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n part(s) are missing or incomplete.</source>
         <translation>
             <numerusform>%n part is missing or incomplete.</numerusform>
@@ -375,16 +361,6 @@
         <translation>
             <numerusform>%n day</numerusform>
             <numerusform>%n days</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::TrendsSide</name>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>%n event</numerusform>
-            <numerusform>%n events</numerusform>
         </translation>
     </message>
 </context>

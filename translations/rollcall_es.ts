@@ -217,16 +217,12 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>GitLab con Gitaly y Sidekiq</translation>
     </message>
     <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
-        <translation>Esto es una demostración con un historial ficticio. Provoque un fallo o pruebe otro producto en el menú Fallos.</translation>
-    </message>
-    <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>Esto es una demostración con un historial ficticio. Provoque un fallo en el menú Fallos o ensaye una actualización en la Guía.</translation>
-    </message>
-    <message>
         <source>Mattermost 10 in Docker Compose</source>
         <translation>Mattermost 10 en Docker Compose</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu.</source>
+        <translation>Esto es una demostración con un historial ficticio. Provoque un fallo en el menú Fallos.</translation>
     </message>
 </context>
 <context>
@@ -587,14 +583,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>larger than 8 MiB; this is no cluster file</source>
         <translation>supera los 8 MiB; no es un archivo de clúster</translation>
-    </message>
-    <message>
-        <source>encoded as UTF-16; save it as UTF-8</source>
-        <translation>codificado en UTF-16; guárdelo en UTF-8</translation>
-    </message>
-    <message>
-        <source>a NUL byte; this is no text file</source>
-        <translation>un byte NUL; no es un archivo de texto</translation>
     </message>
     <message>
         <source>not UTF-8; save the file as UTF-8</source>
@@ -3721,10 +3709,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>De ello depende que se aplique un punto anterior.</translation>
     </message>
     <message>
-        <source>Changes that may concern you · %1</source>
-        <translation>Cambios que pueden afectarle · %1</translation>
-    </message>
-    <message>
         <source>All steps and commands (%1)</source>
         <translation>Todos los pasos y comandos (%1)</translation>
     </message>
@@ -3767,6 +3751,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Steps and checks</source>
         <translation>Pasos y comprobaciones</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you, and all checks</source>
+        <translation>Cambios que pueden afectarle y todas las comprobaciones</translation>
     </message>
 </context>
 <context>
@@ -4028,13 +4016,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>No alarms in %1 clusters.</source>
         <translation>Sin alarmas en %1 clústeres.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n nodo</numerusform>
-            <numerusform>%n nodos</numerusform>
-        </translation>
     </message>
     <message>
         <source>Nothing was recorded before %1.</source>
@@ -5140,6 +5121,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
         <translation>la variable de entorno %1 no está definida; en %2, quite la palabra «export» que la precede</translation>
+    </message>
+    <message>
+        <source>%1 is not UTF-8 text; save it as UTF-8</source>
+        <translation>%1 no es texto UTF-8; guarde el contenido como UTF-8</translation>
     </message>
 </context>
 <context>
@@ -8250,34 +8235,6 @@ Una interfaz distinta de la habitual, o unreachable: reconecte la red o la VPN.<
             <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others}</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes} ejecuta {version}, frente a {theirs} en {others} y {common} en los otros {count}</numerusform>
-            <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others} y {common} en los otros {count}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes} ejecuta {version}, frente a {theirs} en {others} y {common} en otros {count}</numerusform>
-            <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others} y {common} en otros {count}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes} ejecuta {version} y los otros {count}, {common}</numerusform>
-            <numerusform>{nodes} ejecutan {version} y los otros {count}, {common}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes} ejecuta {version} y otros {count}, {common}</numerusform>
-            <numerusform>{nodes} ejecutan {version} y otros {count}, {common}</numerusform>
-        </translation>
-    </message>
     <message>
         <source>versions differ</source>
         <translation>las versiones difieren</translation>
@@ -8505,10 +8462,6 @@ NTP=no: actívelo con sudo timedatectl set-ntp true, lo que cambia la hora; ambo
 No servers: UDP port 123 is blocked.</source>
         <translation>Si está activado y no sincroniza, compruebe a qué servidores llega.
 A ninguno: el puerto UDP 123 está bloqueado.</translation>
-    </message>
-    <message>
-        <source>another configuration</source>
-        <translation>otra configuración</translation>
     </message>
     <message>
         <source>another client configuration</source>
@@ -8770,12 +8723,6 @@ Es otra: use esa; es la misma: este nodo tiene otra base de datos o no se ha rei
     <message>
         <source>the database had no connection left for {nodes}</source>
         <translation>la base de datos se quedó sin conexiones para {nodes}</translation>
-    </message>
-    <message>
-        <source>See whether the database accepts connections.
-no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: check the network from the node.</source>
-        <translation>Compruebe si la base de datos acepta conexiones.
-no response: su servicio está caído o hay un disco lleno; rejecting: se está recuperando, espere; accepting: revise la ruta desde el nodo.</translation>
     </message>
     <message>
         <source>See the node&apos;s connections to the database.
@@ -15711,10 +15658,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>¿Ha corregido la causa? Si no puede, revierta.</translation>
     </message>
     <message>
-        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
-        <translation>Nada ha empeorado claramente. Actividades con suficientes solicitudes para comparar: {count}.</translation>
-    </message>
-    <message>
         <source>no requests</source>
         <translation>sin solicitudes</translation>
     </message>
@@ -21942,6 +21885,48 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <source>the disk of {path} on {node} has used {share} of its inodes</source>
         <translation>el disco de {path} en {node} ha usado el {share} de sus inodos</translation>
     </message>
+    <message>
+        <source>No activity with enough requests to compare is clearly worse than before.</source>
+        <translation>Ninguna actividad con suficientes solicitudes para comparar va claramente peor que antes.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version}, frente a {theirs} en {others} y {common} en los otros {count}</numerusform>
+            <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others} y {common} en los otros {count}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version}, frente a {theirs} en {others} y {common} en otros {count}</numerusform>
+            <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others} y {common} en otros {count}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version} y los otros {count}, {common}</numerusform>
+            <numerusform>{nodes} ejecutan {version} y los otros {count}, {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version} y otros {count}, {common}</numerusform>
+            <numerusform>{nodes} ejecutan {version} y otros {count}, {common}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>settings differ</source>
+        <translation>los ajustes difieren</translation>
+    </message>
+    <message>
+        <source>See whether the database accepts connections.
+no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
+        <translation>Compruebe si la base de datos acepta conexiones.
+no response: su servicio está caído o hay un disco lleno; rejecting: se está recuperando, espere; accepting: el servidor funciona, así que guíese por el error que registró el nodo.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22638,13 +22623,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
             <numerusform>Recopilando: %1 de %n, %2.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
-        <translation>
-            <numerusform>Recopilado, pero aún sin guardar. Se ocultó %n fragmento.</numerusform>
-            <numerusform>Recopilado, pero aún sin guardar. Se ocultaron %n fragmentos.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Collected, but not saved yet. There was nothing to hide.</source>
         <translation>Recopilado, pero aún sin guardar. No había nada que ocultar.</translation>
@@ -22714,6 +22692,10 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
             <numerusform>ssh falló en %n nodo: %1</numerusform>
             <numerusform>ssh falló en %n nodos: %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
+        <translation>Recopilado, pero aún sin guardar. Secretos y datos personales ocultados: %1.</translation>
     </message>
 </context>
 <context>
@@ -24343,6 +24325,10 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <source>Last migration</source>
         <translation>Última migración</translation>
     </message>
+    <message>
+        <source>Not known</source>
+        <translation>Se desconoce</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::FetchedMoments</name>
@@ -25177,10 +25163,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>impacto desconocido durante %1</translation>
     </message>
     <message>
-        <source>available · this month is made up</source>
-        <translation>disponible · este mes es ficticio</translation>
-    </message>
-    <message>
         <source>No other node does the job of %1</source>
         <translation>Ningún otro nodo cumple la función de %1</translation>
     </message>
@@ -25791,21 +25773,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
     <message>
         <source>&amp;Keep It in Memory</source>
         <translation>Mantener en &amp;memoria</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::LegendList</name>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>Mostrar u ocultar: clic o %1. Solo este: doble clic o Alt+%1.</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>Mostrar u ocultar: clic. Solo este: doble clic.</translation>
-    </message>
-    <message>
-        <source>Lines in the charts</source>
-        <translation>Líneas de los gráficos</translation>
     </message>
 </context>
 <context>
@@ -26575,18 +26542,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>Datos</translation>
     </message>
     <message>
-        <source>What is unknown and why</source>
-        <translation>Qué se desconoce y por qué</translation>
-    </message>
-    <message>
-        <source>Fact&amp;s</source>
-        <translation>&amp;Datos</translation>
-    </message>
-    <message>
-        <source>&amp;Unknown</source>
-        <translation>Desco&amp;nocido</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>Nodo</translation>
     </message>
@@ -26635,10 +26590,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>C&amp;omparar</translation>
     </message>
     <message>
-        <source>&amp;Unknown (%1)</source>
-        <translation>Desco&amp;nocido (%1)</translation>
-    </message>
-    <message>
         <source>This probe has no answer yet.</source>
         <translation>Esta sonda aún no tiene respuesta.</translation>
     </message>
@@ -26667,10 +26618,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>Ejecutar ahora todas las sondas (F5)</translation>
     </message>
     <message>
-        <source>Everything that Rollcall asks for is known.</source>
-        <translation>Se conoce todo lo que Rollcall consulta.</translation>
-    </message>
-    <message>
         <source>Compare settings and software with the other nodes</source>
         <translation>Comparar los ajustes y el software con los demás nodos</translation>
     </message>
@@ -26683,12 +26630,12 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>Res&amp;umen</translation>
     </message>
     <message>
-        <source>Probes and A&amp;nswers</source>
-        <translation>Sondas y &amp;respuestas</translation>
-    </message>
-    <message>
         <source>Chec&amp;k Now</source>
         <translation>Comprobar a&amp;hora</translation>
+    </message>
+    <message>
+        <source>&amp;Details</source>
+        <translation>&amp;Detalles</translation>
     </message>
 </context>
 <context>
@@ -26950,6 +26897,10 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <source>Findings</source>
         <translation>Hallazgos</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::PartStrip</name>
@@ -27198,10 +27149,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>En %1 (ssh %2)</translation>
     </message>
     <message>
-        <source>To be undone, in this order</source>
-        <translation>Por deshacer, en este orden</translation>
-    </message>
-    <message>
         <source>This did not work</source>
         <translation>No funcionó</translation>
     </message>
@@ -27345,6 +27292,10 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <source>&amp;Go On</source>
         <translation>&amp;Continuar</translation>
     </message>
+    <message>
+        <source>What the rollback will do, in this order</source>
+        <translation>Lo que hará la reversión, en este orden</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27455,20 +27406,8 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>Su acceso a Kubernetes no se copia. El grabador necesita su propio contexto «%1».</translation>
     </message>
     <message>
-        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
-        <translation>Hasta que actualice su versión, el grabador no lee el registro de acceso ni conoce los trabajos planificados.</translation>
-    </message>
-    <message>
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>El grabador no puede leer el registro de acceso, que está en este equipo.</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
-        <translation>Hasta que actualice el grabador, este no leerá la base de datos en su contenedor.</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
-        <translation>Hasta que actualice el grabador, este no iniciará sesión en los hosts.</translation>
     </message>
 </context>
 <context>
@@ -28663,6 +28602,10 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <source>Then</source>
         <translation>Entonces</translation>
     </message>
+    <message>
+        <source>How to read the output</source>
+        <translation>Cómo interpretar la salida</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StepRunner</name>
@@ -28983,26 +28926,12 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
         <translation>Guardado en %1</translation>
     </message>
     <message>
-        <source>Activities</source>
-        <translation>Actividades</translation>
-    </message>
-    <message>
         <source>Sh&amp;ow All</source>
         <translation>Mostrar &amp;todo</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsSide</name>
     <message>
-        <source>No events</source>
-        <translation>Sin eventos</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>%n evento</numerusform>
-            <numerusform>%n eventos</numerusform>
-        </translation>
+        <source>Report a node with this many goroutines:</source>
+        <translation>Avisar si un nodo alcanza este número de goroutines:</translation>
     </message>
     <message>
         <source>No later event in this range</source>
@@ -29011,54 +28940,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
     <message>
         <source>No earlier event in this range</source>
         <translation>No hay eventos anteriores en este periodo</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>Evento anterior ([ o P)</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>Evento siguiente (] o N)</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>Eventos de este periodo</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>ninguno</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>Umbral de goroutines</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>&amp;Umbral</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>Aplicar</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>Es una grabación: no se puede cambiar su umbral.</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>Se avisa cuando un nodo supera este número de goroutines. Pulse Intro para aplicarlo.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 a %2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>ahora</translation>
     </message>
 </context>
 <context>
@@ -29146,6 +29027,10 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
     <message>
         <source>Users</source>
         <translation>Usuarios</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold…</source>
+        <translation>&amp;Umbral…</translation>
     </message>
 </context>
 <context>
@@ -29453,10 +29338,6 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
     <message>
         <source>Working: %1</source>
         <translation>Funciona: %1</translation>
-    </message>
-    <message>
-        <source>Working: %1 · Not seen lately: %2</source>
-        <translation>Funciona: %1 · Sin actividad reciente: %2</translation>
     </message>
 </context>
 <context>

@@ -217,16 +217,12 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>GitLab avec Gitaly et Sidekiq</translation>
     </message>
     <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
-        <translation>Ceci est une démonstration à l’historique fictif. Le menu Pannes permet de provoquer une panne ou d’essayer un autre produit.</translation>
-    </message>
-    <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>Ceci est une démonstration à l’historique fictif. Provoquez une panne dans le menu Pannes, ou répétez une mise à niveau dans le Guide.</translation>
-    </message>
-    <message>
         <source>Mattermost 10 in Docker Compose</source>
         <translation>Mattermost 10 sous Docker Compose</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu.</source>
+        <translation>Ceci est une démonstration à l’historique fictif. Provoquez une panne dans le menu Pannes.</translation>
     </message>
 </context>
 <context>
@@ -587,14 +583,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>larger than 8 MiB; this is no cluster file</source>
         <translation>plus de 8 Mio&#xa0;; ce n’est pas un fichier de cluster</translation>
-    </message>
-    <message>
-        <source>encoded as UTF-16; save it as UTF-8</source>
-        <translation>encodé en UTF-16&#xa0;; enregistrez-le en UTF-8</translation>
-    </message>
-    <message>
-        <source>a NUL byte; this is no text file</source>
-        <translation>un octet NUL&#xa0;; ce n’est pas un fichier texte</translation>
     </message>
     <message>
         <source>not UTF-8; save the file as UTF-8</source>
@@ -3721,10 +3709,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>La réponse détermine si un point ci-dessus s’applique.</translation>
     </message>
     <message>
-        <source>Changes that may concern you · %1</source>
-        <translation>Changements pouvant vous concerner · %1</translation>
-    </message>
-    <message>
         <source>All steps and commands (%1)</source>
         <translation>Toutes les étapes et commandes (%1)</translation>
     </message>
@@ -3767,6 +3751,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Steps and checks</source>
         <translation>Étapes et vérifications</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you, and all checks</source>
+        <translation>Changements pouvant vous concerner, et toutes les vérifications</translation>
     </message>
 </context>
 <context>
@@ -4028,13 +4016,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>No alarms in %1 clusters.</source>
         <translation>Aucune alarme dans les %1 clusters.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n nœud</numerusform>
-            <numerusform>%n nœuds</numerusform>
-        </translation>
     </message>
     <message>
         <source>Nothing was recorded before %1.</source>
@@ -5140,6 +5121,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
         <translation>la variable d’environnement %1 n’est pas définie&#xa0;; dans %2, supprimez le mot «&#xa0;export&#xa0;» qui la précède</translation>
+    </message>
+    <message>
+        <source>%1 is not UTF-8 text; save it as UTF-8</source>
+        <translation>%1 n’est pas du texte UTF-8&#xa0;; enregistrez le contenu en UTF-8</translation>
     </message>
 </context>
 <context>
@@ -8250,34 +8235,6 @@ Interface inhabituelle, ou unreachable&#xa0;: reconnectez le réseau ou le VPN.<
             <numerusform>{nodes} sont en {version}, {others} en {theirs}</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes} est en {version}, {others} en {theirs}, les {count} autres en {common}</numerusform>
-            <numerusform>{nodes} sont en {version}, {others} en {theirs}, les {count} autres en {common}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes} est en {version}, {others} en {theirs}, {count} autres en {common}</numerusform>
-            <numerusform>{nodes} sont en {version}, {others} en {theirs}, {count} autres en {common}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes} est en {version}, les {count} autres en {common}</numerusform>
-            <numerusform>{nodes} sont en {version}, les {count} autres en {common}</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes} est en {version}, {count} autres en {common}</numerusform>
-            <numerusform>{nodes} sont en {version}, {count} autres en {common}</numerusform>
-        </translation>
-    </message>
     <message>
         <source>versions differ</source>
         <translation>versions différentes</translation>
@@ -8505,10 +8462,6 @@ NTP=no&#xa0;: activez-le avec sudo timedatectl set-ntp true, ce qui recale l’h
 No servers: UDP port 123 is blocked.</source>
         <translation>S’il est activé sans se synchroniser, vérifiez quels serveurs il joint.
 Aucun&#xa0;: le port UDP 123 est bloqué.</translation>
-    </message>
-    <message>
-        <source>another configuration</source>
-        <translation>configuration différente</translation>
     </message>
     <message>
         <source>another client configuration</source>
@@ -8770,12 +8723,6 @@ Différente&#xa0;: utilisez celle-là&#xa0;; identique&#xa0;: ce nœud a une aut
     <message>
         <source>the database had no connection left for {nodes}</source>
         <translation>la base de données n’avait plus de connexion libre pour {nodes}</translation>
-    </message>
-    <message>
-        <source>See whether the database accepts connections.
-no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: check the network from the node.</source>
-        <translation>Vérifiez si la base accepte les connexions.
-no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; rejecting&#xa0;: récupération en cours, patientez&#xa0;; accepting&#xa0;: examinez le chemin depuis le nœud.</translation>
     </message>
     <message>
         <source>See the node&apos;s connections to the database.
@@ -15711,10 +15658,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Avez-vous corrigé la cause&#xa0;? Si c’est impossible, revenez en arrière.</translation>
     </message>
     <message>
-        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
-        <translation>Aucune dégradation nette. Activités ayant assez de requêtes pour comparer&#xa0;: {count}.</translation>
-    </message>
-    <message>
         <source>no requests</source>
         <translation>aucune requête</translation>
     </message>
@@ -21942,6 +21885,48 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <source>the disk of {path} on {node} has used {share} of its inodes</source>
         <translation>le disque de {path} sur {node} a utilisé {share} de ses inodes</translation>
     </message>
+    <message>
+        <source>No activity with enough requests to compare is clearly worse than before.</source>
+        <translation>Aucune activité ayant assez de requêtes pour une comparaison ne s’est nettement dégradée.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, {others} en {theirs}, les {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, {others} en {theirs}, les {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, {others} en {theirs}, {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, {others} en {theirs}, {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, les {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, les {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>settings differ</source>
+        <translation>paramètres différents</translation>
+    </message>
+    <message>
+        <source>See whether the database accepts connections.
+no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
+        <translation>Vérifiez si la base accepte les connexions.
+no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; rejecting&#xa0;: récupération en cours, patientez&#xa0;; accepting&#xa0;: le serveur fonctionne, fiez-vous donc à l’erreur que le nœud a consignée.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22638,13 +22623,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
             <numerusform>Collecte&#xa0;: %1 sur %n, %2.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
-        <translation>
-            <numerusform>Collecte terminée, pas encore enregistrée. %n passage masqué.</numerusform>
-            <numerusform>Collecte terminée, pas encore enregistrée. %n passages masqués.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Collected, but not saved yet. There was nothing to hide.</source>
         <translation>Collecte terminée, pas encore enregistrée. Il n’y avait rien à masquer.</translation>
@@ -22714,6 +22692,10 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
             <numerusform>ssh a échoué sur %n nœud&#xa0;: %1</numerusform>
             <numerusform>ssh a échoué sur %n nœuds&#xa0;: %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
+        <translation>Collecté, mais pas encore enregistré. Secrets et données personnelles masqués&#xa0;: %1.</translation>
     </message>
 </context>
 <context>
@@ -24343,6 +24325,10 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <source>Last migration</source>
         <translation>Dernière migration</translation>
     </message>
+    <message>
+        <source>Not known</source>
+        <translation>Inconnu</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::FetchedMoments</name>
@@ -25177,10 +25163,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>impact inconnu pendant %1</translation>
     </message>
     <message>
-        <source>available · this month is made up</source>
-        <translation>disponible · ce mois est fictif</translation>
-    </message>
-    <message>
         <source>No other node does the job of %1</source>
         <translation>Aucun autre nœud n’assure le rôle de %1</translation>
     </message>
@@ -25791,21 +25773,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
     <message>
         <source>&amp;Keep It in Memory</source>
         <translation>Garder en &amp;mémoire</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::LegendList</name>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>Afficher ou masquer&#xa0;: clic ou %1. Seul&#xa0;: double-clic ou Alt+%1.</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>Afficher ou masquer&#xa0;: clic. Seul&#xa0;: double-clic.</translation>
-    </message>
-    <message>
-        <source>Lines in the charts</source>
-        <translation>Courbes des graphiques</translation>
     </message>
 </context>
 <context>
@@ -26575,18 +26542,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>Données</translation>
     </message>
     <message>
-        <source>What is unknown and why</source>
-        <translation>Ce qui est inconnu et pourquoi</translation>
-    </message>
-    <message>
-        <source>Fact&amp;s</source>
-        <translation>D&amp;onnées</translation>
-    </message>
-    <message>
-        <source>&amp;Unknown</source>
-        <translation>Inconn&amp;u</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>Nœud</translation>
     </message>
@@ -26635,10 +26590,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>Compara&amp;ison</translation>
     </message>
     <message>
-        <source>&amp;Unknown (%1)</source>
-        <translation>Inconn&amp;u (%1)</translation>
-    </message>
-    <message>
         <source>This probe has no answer yet.</source>
         <translation>Cette sonde n’a pas encore de réponse.</translation>
     </message>
@@ -26667,10 +26618,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>Lancer toutes les sondes maintenant (F5)</translation>
     </message>
     <message>
-        <source>Everything that Rollcall asks for is known.</source>
-        <translation>Tout ce que Rollcall demande est connu.</translation>
-    </message>
-    <message>
         <source>Compare settings and software with the other nodes</source>
         <translation>Comparer paramètres et logiciels avec les autres nœuds</translation>
     </message>
@@ -26683,12 +26630,12 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>&amp;Vue d’ensemble</translation>
     </message>
     <message>
-        <source>Probes and A&amp;nswers</source>
-        <translation>Sondes et &amp;réponses</translation>
-    </message>
-    <message>
         <source>Chec&amp;k Now</source>
         <translation>Vérifier mainte&amp;nant</translation>
+    </message>
+    <message>
+        <source>&amp;Details</source>
+        <translation>&amp;Détails</translation>
     </message>
 </context>
 <context>
@@ -26950,6 +26897,10 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <source>Findings</source>
         <translation>Constats</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::PartStrip</name>
@@ -27198,10 +27149,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>Sur %1 (ssh %2)</translation>
     </message>
     <message>
-        <source>To be undone, in this order</source>
-        <translation>À annuler, dans cet ordre</translation>
-    </message>
-    <message>
         <source>This did not work</source>
         <translation>L’opération a échoué</translation>
     </message>
@@ -27345,6 +27292,10 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <source>&amp;Go On</source>
         <translation>&amp;Continuer</translation>
     </message>
+    <message>
+        <source>What the rollback will do, in this order</source>
+        <translation>Ce que fera le retour arrière, dans cet ordre</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27455,20 +27406,8 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>Votre accès à Kubernetes n’est pas copié. L’enregistreur a besoin de son propre contexte «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
-        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
-        <translation>Jusqu’à sa mise à niveau, l’enregistreur ne lit aucun journal d’accès et ignore les travaux planifiés.</translation>
-    </message>
-    <message>
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>L’enregistreur ne peut pas lire le journal d’accès, qui est sur cet ordinateur.</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
-        <translation>Tant que vous n’avez pas mis à niveau l’enregistreur, il ne lit pas la base dans son conteneur.</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
-        <translation>Tant que vous n’avez pas mis à niveau l’enregistreur, il ne se connecte pas aux hôtes.</translation>
     </message>
 </context>
 <context>
@@ -28663,6 +28602,10 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <source>Then</source>
         <translation>Alors</translation>
     </message>
+    <message>
+        <source>How to read the output</source>
+        <translation>Comment lire la sortie</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StepRunner</name>
@@ -28983,26 +28926,12 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
         <translation>Enregistré dans %1</translation>
     </message>
     <message>
-        <source>Activities</source>
-        <translation>Activités</translation>
-    </message>
-    <message>
         <source>Sh&amp;ow All</source>
         <translation>Afficher toutes les lig&amp;nes</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsSide</name>
     <message>
-        <source>No events</source>
-        <translation>Aucun événement</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>%n événement</numerusform>
-            <numerusform>%n événements</numerusform>
-        </translation>
+        <source>Report a node with this many goroutines:</source>
+        <translation>Signaler un nœud à partir de ce nombre de goroutines&#xa0;:</translation>
     </message>
     <message>
         <source>No later event in this range</source>
@@ -29011,54 +28940,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
     <message>
         <source>No earlier event in this range</source>
         <translation>Aucun événement antérieur sur cette période</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nœuds</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>Événement précédent ([ ou P)</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>Événement suivant (] ou N)</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>Événements de cette période</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>aucun</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>Seuil de goroutines</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>Seu&amp;il</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>Définir</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>Ceci est un enregistrement&#xa0;: son seuil n’est pas modifiable.</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>Tout nœud dépassant ce nombre de goroutines est signalé. Appuyez sur Entrée pour valider.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 – %2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>maintenant</translation>
     </message>
 </context>
 <context>
@@ -29146,6 +29027,10 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
     <message>
         <source>Users</source>
         <translation>Utilisateurs</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold…</source>
+        <translation>Seu&amp;il…</translation>
     </message>
 </context>
 <context>
@@ -29453,10 +29338,6 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
     <message>
         <source>Working: %1</source>
         <translation>Fonctionne&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Working: %1 · Not seen lately: %2</source>
-        <translation>Fonctionne&#xa0;: %1 · Pas vu récemment&#xa0;: %2</translation>
     </message>
 </context>
 <context>

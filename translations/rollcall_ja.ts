@@ -217,16 +217,12 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>GitalyとSidekiqを含むGitLab</translation>
     </message>
     <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or try another product there.</source>
-        <translation>これは架空の履歴を使ったデモです。「障害」メニューで障害を起こしたり、別の製品を試したりできます。</translation>
-    </message>
-    <message>
-        <source>This is a demonstration with a made-up past. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>これは架空の履歴を使ったデモです。「障害」メニューで障害を起こしたり、ガイドでアップグレードを練習したりできます。</translation>
-    </message>
-    <message>
         <source>Mattermost 10 in Docker Compose</source>
         <translation>Docker Compose 上の Mattermost 10</translation>
+    </message>
+    <message>
+        <source>This is a demonstration with a made-up past. Break something in the Faults menu.</source>
+        <translation>これは架空の履歴を使ったデモです。「障害」メニューで障害を起こせます。</translation>
     </message>
 </context>
 <context>
@@ -582,14 +578,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>larger than 8 MiB; this is no cluster file</source>
         <translation>8 MiBを超えています。クラスターファイルではありません</translation>
-    </message>
-    <message>
-        <source>encoded as UTF-16; save it as UTF-8</source>
-        <translation>文字コードがUTF-16です。UTF-8で保存してください</translation>
-    </message>
-    <message>
-        <source>a NUL byte; this is no text file</source>
-        <translation>NULバイトがあります。テキストファイルではありません</translation>
     </message>
     <message>
         <source>not UTF-8; save the file as UTF-8</source>
@@ -3711,10 +3699,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>上記の項目が該当するかどうかが、これで決まります。</translation>
     </message>
     <message>
-        <source>Changes that may concern you · %1</source>
-        <translation>影響しうる変更 · %1</translation>
-    </message>
-    <message>
         <source>All steps and commands (%1)</source>
         <translation>すべてのステップとコマンド（%1）</translation>
     </message>
@@ -3757,6 +3741,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Steps and checks</source>
         <translation>手順とチェック</translation>
+    </message>
+    <message>
+        <source>Changes that may concern you, and all checks</source>
+        <translation>影響しうる変更とすべてのチェック</translation>
     </message>
 </context>
 <context>
@@ -4018,12 +4006,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>No alarms in %1 clusters.</source>
         <translation>%1クラスターのいずれにもアラームはありません。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%nノード</numerusform>
-        </translation>
     </message>
     <message>
         <source>Nothing was recorded before %1.</source>
@@ -5122,6 +5104,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>the environment variable %1 is not set; in %2, remove the word “export” before it</source>
         <translation>環境変数%1が設定されていません。%2で、変数名の前の「export」を削除してください</translation>
+    </message>
+    <message>
+        <source>%1 is not UTF-8 text; save it as UTF-8</source>
+        <translation>%1 は UTF-8 のテキストではありません。UTF-8 で保存してください</translation>
     </message>
 </context>
 <context>
@@ -8145,30 +8131,6 @@ An unusual interface, or unreachable: reconnect the network or the VPN.</source>
             <numerusform>{nodes}は{version}、{others}は{theirs}で稼働しています</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes}は{version}、{others}は{theirs}、残り{count}台は{common}で稼働しています</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {others} {theirs}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes}は{version}、{others}は{theirs}、他の{count}台は{common}で稼働しています</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, the other {count} {common}</source>
-        <translation>
-            <numerusform>{nodes}は{version}、残り{count}台は{common}で稼働しています</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} runs {version}, {count} others {common}</source>
-        <translation>
-            <numerusform>{nodes}は{version}、他の{count}台は{common}で稼働しています</numerusform>
-        </translation>
-    </message>
     <message>
         <source>versions differ</source>
         <translation>バージョン不一致</translation>
@@ -8390,10 +8352,6 @@ NTP=no: sudo timedatectl set-ntp trueで有効にします（時刻が変わり�
 No servers: UDP port 123 is blocked.</source>
         <translation>有効でも同期しない場合は、到達できるサーバーを確認します。
 ない: UDPポート123が遮断されています。</translation>
-    </message>
-    <message>
-        <source>another configuration</source>
-        <translation>設定不一致</translation>
     </message>
     <message>
         <source>another client configuration</source>
@@ -8644,12 +8602,6 @@ A different key: use that one; the same key: this node has another database, or 
     <message>
         <source>the database had no connection left for {nodes}</source>
         <translation>データベースに{nodes}用の接続の空きがありませんでした</translation>
-    </message>
-    <message>
-        <source>See whether the database accepts connections.
-no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: check the network from the node.</source>
-        <translation>データベースが接続を受け付けるか確認します。
-no response: サービスの停止かディスク満杯です。rejecting: リカバリ中のため待ちます。accepting: ノードからの経路を確認します。</translation>
     </message>
     <message>
         <source>See the node&apos;s connections to the database.
@@ -15510,10 +15462,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>原因は解消しましたか？解消できない場合はロールバックしてください。</translation>
     </message>
     <message>
-        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
-        <translation>明らかな悪化はありません。比較に十分なリクエストがあった操作の数: {count}。</translation>
-    </message>
-    <message>
         <source>no requests</source>
         <translation>リクエストなし</translation>
     </message>
@@ -21703,6 +21651,44 @@ No answer within five seconds: the storage hangs.</source>
         <source>the disk of {path} on {node} has used {share} of its inodes</source>
         <translation>{node}の{path}のディスクのinode使用率は{share}です</translation>
     </message>
+    <message>
+        <source>No activity with enough requests to compare is clearly worse than before.</source>
+        <translation>比較できるだけのリクエストがあるアクティビティに、明らかな悪化はありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、{others}は{theirs}、残り{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、{others}は{theirs}、他の{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, the other {count} run {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、残り{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {count} others run {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、他の{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>settings differ</source>
+        <translation>設定が異なります</translation>
+    </message>
+    <message>
+        <source>See whether the database accepts connections.
+no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
+        <translation>データベースが接続を受け付けるか確認します。
+no response: サービスの停止かディスク満杯です。rejecting: リカバリ中のため待ちます。accepting: サーバーは動作しているため、ノードが記録したエラーを手掛かりにします。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -22395,12 +22381,6 @@ No answer within five seconds: the storage hangs.</source>
             <numerusform>収集中: %n件中%1件完了、%2。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
-        <translation>
-            <numerusform>収集しました（未保存）。%nか所をマスクしました。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Collected, but not saved yet. There was nothing to hide.</source>
         <translation>収集しました（未保存）。マスクが必要な箇所はありませんでした。</translation>
@@ -22468,6 +22448,10 @@ No answer within five seconds: the storage hangs.</source>
         <translation>
             <numerusform>%n 台のノードで ssh に失敗しました: %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
+        <translation>収集しましたが、まだ保存していません。伏せたシークレットと個人情報: %1 件。</translation>
     </message>
 </context>
 <context>
@@ -24094,6 +24078,10 @@ No answer within five seconds: the storage hangs.</source>
         <source>Last migration</source>
         <translation>最後のマイグレーション</translation>
     </message>
+    <message>
+        <source>Not known</source>
+        <translation>不明</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::FetchedMoments</name>
@@ -24927,10 +24915,6 @@ No answer within five seconds: the storage hangs.</source>
         <translation>影響不明 %1</translation>
     </message>
     <message>
-        <source>available · this month is made up</source>
-        <translation>稼働 · この月は架空のデータ</translation>
-    </message>
-    <message>
         <source>No other node does the job of %1</source>
         <translation>%1の役割を担うノードが他にありません</translation>
     </message>
@@ -25541,21 +25525,6 @@ No answer within five seconds: the storage hangs.</source>
     <message>
         <source>&amp;Keep It in Memory</source>
         <translation>メモリに保持(&amp;K)</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::LegendList</name>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>表示切り替え: クリックまたは%1。単独表示: ダブルクリックまたはAlt+%1。</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>表示切り替え: クリック。単独表示: ダブルクリック。</translation>
-    </message>
-    <message>
-        <source>Lines in the charts</source>
-        <translation>グラフの系列</translation>
     </message>
 </context>
 <context>
@@ -26324,18 +26293,6 @@ No answer within five seconds: the storage hangs.</source>
         <translation>取得情報</translation>
     </message>
     <message>
-        <source>What is unknown and why</source>
-        <translation>不明な項目とその理由</translation>
-    </message>
-    <message>
-        <source>Fact&amp;s</source>
-        <translation>取得情報(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Unknown</source>
-        <translation>不明(&amp;U)</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>ノード</translation>
     </message>
@@ -26384,10 +26341,6 @@ No answer within five seconds: the storage hangs.</source>
         <translation>比較(&amp;O)</translation>
     </message>
     <message>
-        <source>&amp;Unknown (%1)</source>
-        <translation>不明 %1件(&amp;U)</translation>
-    </message>
-    <message>
         <source>This probe has no answer yet.</source>
         <translation>このプローブにはまだ応答がありません。</translation>
     </message>
@@ -26416,10 +26369,6 @@ No answer within five seconds: the storage hangs.</source>
         <translation>すべてのプローブを今すぐ実行 (F5)</translation>
     </message>
     <message>
-        <source>Everything that Rollcall asks for is known.</source>
-        <translation>Rollcallが問い合わせる項目はすべて判明しています。</translation>
-    </message>
-    <message>
         <source>Compare settings and software with the other nodes</source>
         <translation>設定とソフトウェアを他のノードと比較します</translation>
     </message>
@@ -26432,12 +26381,12 @@ No answer within five seconds: the storage hangs.</source>
         <translation>概要(&amp;E)</translation>
     </message>
     <message>
-        <source>Probes and A&amp;nswers</source>
-        <translation>プローブと応答(&amp;N)</translation>
-    </message>
-    <message>
         <source>Chec&amp;k Now</source>
         <translation>今すぐチェック(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Details</source>
+        <translation>詳細(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -26697,6 +26646,10 @@ No answer within five seconds: the storage hangs.</source>
         <source>Findings</source>
         <translation>検出事項</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::PartStrip</name>
@@ -26944,10 +26897,6 @@ No answer within five seconds: the storage hangs.</source>
         <translation>%1 で実行 (ssh %2)</translation>
     </message>
     <message>
-        <source>To be undone, in this order</source>
-        <translation>切り戻し作業（実施順）</translation>
-    </message>
-    <message>
         <source>This did not work</source>
         <translation>失敗しました</translation>
     </message>
@@ -27091,6 +27040,10 @@ No answer within five seconds: the storage hangs.</source>
         <source>&amp;Go On</source>
         <translation>続行(&amp;G)</translation>
     </message>
+    <message>
+        <source>What the rollback will do, in this order</source>
+        <translation>ロールバックで行うこと（この順番）</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Rail</name>
@@ -27201,20 +27154,8 @@ No answer within five seconds: the storage hangs.</source>
         <translation>Kubernetes の認証情報はコピーされません。レコーダーには専用のコンテキスト「%1」が必要です。</translation>
     </message>
     <message>
-        <source>Until you upgrade the recorder, it reads no access log, and planned work is not shared with it.</source>
-        <translation>アップグレードするまで、レコーダーはアクセスログを読まず、計画作業も共有されません。</translation>
-    </message>
-    <message>
         <source>The recorder cannot read the access log, which is on this computer.</source>
         <translation>アクセスログはこのコンピューターにあるため、レコーダーからは読めません。</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not read the database in its container.</source>
-        <translation>レコーダーをアップグレードするまで、コンテナー内のデータベースは読み取られません。</translation>
-    </message>
-    <message>
-        <source>Until you upgrade the recorder, it does not log in to the hosts.</source>
-        <translation>レコーダーをアップグレードするまで、ホストへのログインは行われません。</translation>
     </message>
 </context>
 <context>
@@ -28408,6 +28349,10 @@ No answer within five seconds: the storage hangs.</source>
         <source>Then</source>
         <translation>判断・対処</translation>
     </message>
+    <message>
+        <source>How to read the output</source>
+        <translation>出力の読み方</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::StepRunner</name>
@@ -28728,25 +28673,12 @@ No answer within five seconds: the storage hangs.</source>
         <translation>%1に保存しました</translation>
     </message>
     <message>
-        <source>Activities</source>
-        <translation>操作</translation>
-    </message>
-    <message>
         <source>Sh&amp;ow All</source>
         <translation>すべて表示(&amp;O)</translation>
     </message>
-</context>
-<context>
-    <name>rollcall::TrendsSide</name>
     <message>
-        <source>No events</source>
-        <translation>イベントなし</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>イベント%n件</numerusform>
-        </translation>
+        <source>Report a node with this many goroutines:</source>
+        <translation>goroutine がこの数に達したノードを報告:</translation>
     </message>
     <message>
         <source>No later event in this range</source>
@@ -28755,54 +28687,6 @@ No answer within five seconds: the storage hangs.</source>
     <message>
         <source>No earlier event in this range</source>
         <translation>この範囲にこれより前のイベントはありません</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>ノード</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>前のイベント（[ またはP）</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>次のイベント（] またはN）</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>この範囲のイベント</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>なし</translation>
-    </message>
-    <message>
-        <source>Threshold of goroutines</source>
-        <translation>goroutineしきい値</translation>
-    </message>
-    <message>
-        <source>Th&amp;reshold</source>
-        <translation>しきい値(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation>設定</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>記録のしきい値は変更できません。</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>goroutine数がこの値を超えたノードを報告します。Enterキーで設定します。</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1～%2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>現在</translation>
     </message>
 </context>
 <context>
@@ -28890,6 +28774,10 @@ No answer within five seconds: the storage hangs.</source>
     <message>
         <source>Users</source>
         <translation>ユーザー</translation>
+    </message>
+    <message>
+        <source>Th&amp;reshold…</source>
+        <translation>しきい値(&amp;R)…</translation>
     </message>
 </context>
 <context>
@@ -29195,10 +29083,6 @@ No answer within five seconds: the storage hangs.</source>
     <message>
         <source>Working: %1</source>
         <translation>正常: %1</translation>
-    </message>
-    <message>
-        <source>Working: %1 · Not seen lately: %2</source>
-        <translation>正常: %1 · 最近の利用なし: %2</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "bundle/findings/BundleDumps.h"
 #include "bundle/findings/BundleFacts.h"
 #include "bundle/findings/Readme.h"
+#include "logs/LogTime.h"
 #include "stacks/Places.h"
 
 #include <QJsonDocument>
@@ -149,7 +150,7 @@ TEST(LooseFiles, ALogThatBeginsWithADumpIsStillALog)
 TEST(LooseFiles, AConfigurationReadsTheSameInEveryWrapping)
 {
     const QString text = u"{\n  \"TeamSettings\": {\n    \"SiteName\": \"Café\"\n  }\n}\n"_s;
-    for (const QByteArray &saved : allWrappings(text) + QByteArrayList{text.toLatin1()}) {
+    for (const QByteArray &saved : allWrappings(text)) {
         ReadProgress progress;
         const BundleFacts facts = readBundle(oneFile(saved, u"config-web.json"_s), progress);
         ASSERT_EQ(facts.nodes.size(), 1U) << saved.toStdString();
@@ -169,6 +170,29 @@ TEST(LooseFiles, WhatWasNotReadTakesOneLineAfterTheFindings)
     EXPECT_THAT(judgementText(judged).toStdString(),
                 testing::ContainsRegex("judged.*\nNot read: web/config.json: line 1, column 2[^\n]*; 10/lock, 11/lock, "
                                        "12/lock and 37 more: not recognised as a log\n"));
+}
+
+TEST(LooseFiles, ATableIsReadWithTheTimesOfASpreadsheetOrNamesThem)
+{
+    const auto judged = [](const QByteArray &time) {
+        return judgeContent(
+            oneFile("time;level;message\n" + time + ";error;Unable to save the Post\n", u"export.csv"_s));
+    };
+    for (const char *time : {"01.12.2026 15:04:00", "1.12.2026 15:04", "12/1/2026 3:04:00 PM", "2026-12-01 15:04"}) {
+        const BundleJudgement read = judged(time);
+        ASSERT_TRUE(read.logs && read.logs->size() == 1) << time;
+        EXPECT_EQ(logtime::textOf((*read.logs)[0].at), u"2026-12-01T15:04:00.000Z"_s) << time;
+    }
+    EXPECT_THAT(judged("12/1/2026 15:04").unread.join(u' ').toStdString(),
+                testing::HasSubstr("day and month in 12/1/2026"));
+}
+
+TEST(LooseFiles, AnEncodingThatIsNotReadIsNamed)
+{
+    const QByteArray wide = QStringEncoder(QStringEncoder::Utf16LE)(u"2026-12-01 15:04:00 ERROR no room\n"_s);
+    for (const QString &name : {u"app.log"_s, u"saved.txt"_s})
+        EXPECT_THAT(judgeContent(oneFile(wide, name)).unread.join(u' ').toStdString(), testing::HasSubstr("not UTF-8"));
+    EXPECT_THAT(jsonFaultIn("{\"SiteName\": \"Caf\xe9\"}").toStdString(), testing::HasSubstr("not UTF-8"));
 }
 
 } // namespace

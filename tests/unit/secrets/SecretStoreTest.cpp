@@ -3,6 +3,7 @@
 #include "secrets/SecretStore.h"
 
 #include "secrets/SecretVault.h"
+#include "secrets/ServiceStores.h"
 #include "support/PrintTo.h"
 #include "support/WaitFor.h"
 
@@ -227,6 +228,11 @@ TEST_F(FileStoreTest, AnotherUsersFileIsRefused)
     EXPECT_EQ(refusal(path),
               (Error{u"secret.foreign"_s, u"the secret file %1 belongs to another user; it must belong to the one who "
                                           "runs this program"_s.arg(path)}));
+}
+
+TEST(EnvironmentFile, MayBeginWithAByteOrderMark)
+{
+    EXPECT_EQ(assignedValue("\xef\xbb\xbfTOKEN=one\r\n", u"TOKEN"_s), Secret("one"));
 }
 
 TEST(PrivateFiles, OutlastTheProgramAndFollowChangesToTheirEntry)
