@@ -511,7 +511,8 @@ Application::Application(QApplication &application, const Invocation &invocation
     // A bundle or recording that was named at the start needs no empty window beside its own.
     if (!invocation.files.isEmpty() && !invocation.isDemo) {
         QObject::connect(
-            &d->recordings, &Recordings::opened, &d->context, [p] { p->window->setVisible(p->watches.count() > 0); },
+            &d->recordings, &Recordings::opened, &d->context,
+            [p] { p->window->setVisible(p->watches.count() > 0 || QApplication::activeModalWidget()); },
             Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
         QObject::connect(&d->recordings, &Recordings::refused, &d->context, [p] { p->window->show(); });
     }

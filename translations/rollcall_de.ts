@@ -2064,8 +2064,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Mit dem ssh-Zugang des Knotens liest Rollcall diese Datenbank in ihrem Container. Füllen Sie dieses Formular nur aus, um stattdessen einen veröffentlichten Port zu nutzen.</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
-        <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund; haben Sie keinen, bietet die Einrichtung eine private Datei an.</translation>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, it can go into a private file.</source>
+        <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund; haben Sie keinen, kann es in eine private Datei kommen.</translation>
     </message>
 </context>
 <context>
@@ -5741,8 +5741,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Speichern und testen</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
-        <translation>Es kommt in Ihren Schlüsselbund; haben Sie keinen, bietet die Einrichtung eine private Datei an. Es geht nur an: %1</translation>
+        <source>It goes into your keychain; without one, it can go into a private file. It is sent only to: %1</source>
+        <translation>Es kommt in Ihren Schlüsselbund; haben Sie keinen, kann es in eine private Datei kommen. Es geht nur an: %1</translation>
     </message>
 </context>
 <context>
@@ -25174,6 +25174,10 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
         <source>Security fixes</source>
         <translation>Sicherheitskorrekturen</translation>
     </message>
+    <message>
+        <source>available</source>
+        <translation>verfügbar</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -26635,7 +26639,7 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
     </message>
     <message>
         <source>&amp;Details</source>
-        <translation>&amp;Details</translation>
+        <translation>De&amp;tails</translation>
     </message>
 </context>
 <context>
@@ -28217,8 +28221,8 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
         <translation>Ein %1-Server ohne Lizenz.</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
-        <translation>Das Secret wird im Schlüsselbund gespeichert, nie in der Datei. Ohne Schlüsselbund bietet die Einrichtung dafür eine private Datei an.</translation>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, it can go into a private file.</source>
+        <translation>Das Secret wird im Schlüsselbund gespeichert, nie in der Datei. Ohne Schlüsselbund kann es in eine private Datei kommen.</translation>
     </message>
 </context>
 <context>
@@ -29031,6 +29035,14 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
     <message>
         <source>Th&amp;reshold…</source>
         <translation>Schwellen&amp;wert…</translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Alle anzeigen</translation>
+    </message>
+    <message>
+        <source>Some lines are hidden</source>
+        <translation>Einige Linien sind ausgeblendet</translation>
     </message>
 </context>
 <context>

@@ -2064,8 +2064,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Con el acceso ssh del nodo, Rollcall lee esta base de datos en su contenedor. Rellene este formulario solo si prefiere conectarse a un puerto publicado.</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
-        <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero; si no tiene, se le ofrecerá un archivo privado.</translation>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, it can go into a private file.</source>
+        <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero; si no tiene, puede ir a un archivo privado.</translation>
     </message>
 </context>
 <context>
@@ -5741,8 +5741,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Guardar y probar</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
-        <translation>Se guarda en su llavero; si no tiene, se le ofrecerá un archivo privado. Solo se envía a: %1</translation>
+        <source>It goes into your keychain; without one, it can go into a private file. It is sent only to: %1</source>
+        <translation>Se guarda en su llavero; si no tiene, puede ir a un archivo privado. Solo se envía a: %1</translation>
     </message>
 </context>
 <context>
@@ -25174,6 +25174,10 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
         <source>Security fixes</source>
         <translation>Correcciones de seguridad</translation>
     </message>
+    <message>
+        <source>available</source>
+        <translation>disponible</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -28217,8 +28221,8 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
         <translation>Un servidor %1 sin licencia.</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
-        <translation>El secreto se guarda en el llavero, nunca en el archivo. Si no hay llavero, Accesos ofrece guardarlo en un archivo privado.</translation>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, it can go into a private file.</source>
+        <translation>El secreto se guarda en el llavero, nunca en el archivo. Si no hay llavero, puede ir a un archivo privado.</translation>
     </message>
 </context>
 <context>
@@ -29031,6 +29035,14 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
     <message>
         <source>Th&amp;reshold…</source>
         <translation>&amp;Umbral…</translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Mostrar todo</translation>
+    </message>
+    <message>
+        <source>Some lines are hidden</source>
+        <translation>Hay líneas ocultas</translation>
     </message>
 </context>
 <context>

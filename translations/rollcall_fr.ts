@@ -2064,8 +2064,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Avec l’accès ssh du nœud, Rollcall lit cette base dans son conteneur. Ne remplissez ce formulaire que pour vous connecter plutôt à un port publié.</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
-        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau&#xa0;; sans trousseau, un fichier privé vous est proposé.</translation>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, it can go into a private file.</source>
+        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau&#xa0;; sans trousseau, il peut aller dans un fichier privé.</translation>
     </message>
 </context>
 <context>
@@ -5741,8 +5741,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Enregistrer et tester</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
-        <translation>Il va dans votre trousseau&#xa0;; sans trousseau, un fichier privé vous est proposé. Il n’est envoyé qu’à&#xa0;: %1</translation>
+        <source>It goes into your keychain; without one, it can go into a private file. It is sent only to: %1</source>
+        <translation>Il va dans votre trousseau&#xa0;; sans trousseau, il peut aller dans un fichier privé. Il n’est envoyé qu’à&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -25174,6 +25174,10 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
         <source>Security fixes</source>
         <translation>Correctifs de sécurité</translation>
     </message>
+    <message>
+        <source>available</source>
+        <translation>disponible</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -28217,8 +28221,8 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
         <translation>Un serveur %1 sans licence.</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
-        <translation>Le secret est conservé dans le trousseau, jamais dans le fichier. Sans trousseau, la page Accès propose de le garder dans un fichier privé.</translation>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, it can go into a private file.</source>
+        <translation>Le secret est conservé dans le trousseau, jamais dans le fichier. Sans trousseau, il peut aller dans un fichier privé.</translation>
     </message>
 </context>
 <context>
@@ -29031,6 +29035,14 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
     <message>
         <source>Th&amp;reshold…</source>
         <translation>Seu&amp;il…</translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Tout afficher</translation>
+    </message>
+    <message>
+        <source>Some lines are hidden</source>
+        <translation>Certaines courbes sont masquées</translation>
     </message>
 </context>
 <context>

@@ -2059,7 +2059,7 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>Rollcall はノードの ssh ログインを使い、コンテナー内でこのデータベースを読み取ります。代わりに公開ポートへ接続する場合のみ、このフォームに入力してください。</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password goes into your keychain; without one, Setup offers a private file.</source>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, it can go into a private file.</source>
         <translation>接続文字列も貼り付けられます。パスワードはキーチェーンに保存されます。ない場合は非公開ファイルに保存できます。</translation>
     </message>
 </context>
@@ -5720,7 +5720,7 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>保存してテスト</translation>
     </message>
     <message>
-        <source>It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1</source>
+        <source>It goes into your keychain; without one, it can go into a private file. It is sent only to: %1</source>
         <translation>キーチェーンに保存されます。ない場合は非公開ファイルに保存できます。送信先は次のみです: %1</translation>
     </message>
 </context>
@@ -24926,6 +24926,10 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
         <source>Security fixes</source>
         <translation>セキュリティ修正</translation>
     </message>
+    <message>
+        <source>available</source>
+        <translation>稼働</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::IncidentView</name>
@@ -27964,8 +27968,8 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
         <translation>ライセンスのない %1 サーバーが1台です。</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep it in a private file.</source>
-        <translation>シークレットはキーチェーンに保存され、ファイルには書き込まれません。キーチェーンがない場合は、セットアップで非公開ファイルに保存できます。</translation>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, it can go into a private file.</source>
+        <translation>シークレットはキーチェーンに保存され、ファイルには書き込まれません。キーチェーンがない場合は、非公開ファイルに保存できます。</translation>
     </message>
 </context>
 <context>
@@ -28778,6 +28782,14 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
     <message>
         <source>Th&amp;reshold…</source>
         <translation>しきい値(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>すべて表示</translation>
+    </message>
+    <message>
+        <source>Some lines are hidden</source>
+        <translation>非表示の線があります</translation>
     </message>
 </context>
 <context>

@@ -69,7 +69,7 @@ Result<Invocation> readHelp(Invocation invocation, const QStringList &topics)
     invocation.command = topics.value(0);
     if (topics.size() > 1 ||
         (!topics.isEmpty() && !commandNamed(invocation.command) && manualPage(invocation.command).isEmpty()))
-        return usage(u"help takes the name of one command or topic"_s +
+        return usage(u"help takes one command, page or word from a heading"_s +
                      didYouMean(invocation.command, commandNames() + manualTopics()));
     return invocation;
 }

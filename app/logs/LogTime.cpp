@@ -173,15 +173,9 @@ qint64 dayFirstTime(QByteArrayView text, bool *hasZone)
 QString asIso(const QString &cell)
 {
     const QString day = cell.section(u' ', 0, 0);
-    const QString hour = cell.section(u' ', 1).simplified();
-    const bool hasHalf = hour.endsWith(u'M', Qt::CaseInsensitive);
-    const QStringView dayForm(day.contains(u'.')              ? u"d.M.yyyy"
-                              : day.contains(u'/') && hasHalf ? u"M/d/yyyy"
-                                                              : u"yyyy-MM-dd");
-    const QString hourForm =
-        QLatin1StringView(hour.count(u':') > 1 ? "h:mm:ss" : "h:mm") + QLatin1StringView(hasHalf ? " AP" : "");
-    const QDate date = QDate::fromString(day, dayForm);
-    const QTime time = QTime::fromString(hour.toUpper(), hourForm);
+    const QString hour = cell.section(u' ', 1).trimmed();
+    const QDate date = QDate::fromString(day, day.contains(u'.') ? QStringView(u"d.M.yyyy") : u"yyyy-MM-dd");
+    const QTime time = QTime::fromString(hour, hour.count(u':') > 1 ? QStringView(u"H:mm:ss") : u"H:mm");
     return date.isValid() && time.isValid() ? QString(date.toString(Qt::ISODate) + u' ' + time.toString()) : cell;
 }
 

@@ -24,8 +24,8 @@ qint64 epochOf(double number);
 qint64 syslogTime(QByteArrayView text, qint64 latest, qsizetype *after);
 /// `03/Nov/2026:09:00:00 +0100` or `03 Nov 2026 09:00:00.123` at the start of the text.
 qint64 dayFirstTime(QByteArrayView text, bool *hasZone);
-/// A time as a spreadsheet saves it, in ISO 8601 without a zone: `01.12.2026 10:00`, `12/1/2026 10:00:00 AM`. Any other
-/// text stays as it is. So does `12/1/2026 10:00`, which may be in December or in January.
+/// A time as a spreadsheet saves it, such as `01.12.2026 10:00`, in ISO 8601 without a zone. Any other text stays as it
+/// is. So does `12/1/2026 10:00`, which may be in December or in January.
 QString asIso(const QString &cell);
 /// The zone at the start of the text, in minutes east of UTC: ` +02:00`, `-0500`, `Z`, `CEST`.
 std::optional<int> zoneOf(QByteArrayView text);

@@ -147,6 +147,8 @@ void HistoryPanel::showPeriod(const PeriodInput &period)
         m_watched->setText(tr("Availability appears here once the cluster has been watched."));
     else if (availability.unwatched() > total.watched)
         m_watched->setText(tr("available · watched for only %1").arg(style.length(total.watched)));
+    else if (availability.unwatched() < 60'000)
+        m_watched->setText(tr("available"));
     else
         m_watched->setText(tr("available · not watched for %1").arg(style.length(availability.unwatched())));
     if (total.share() && total.unclear > 0)

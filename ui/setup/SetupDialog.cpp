@@ -321,8 +321,8 @@ QString SetupDialog::saveNotes(const ClusterFile &file) const
 {
     QStringList notes;
     if (m_access && !m_access->toKeep().secret.isEmpty())
-        notes << tr("The secret is stored in the keychain, never in the file. Without a keychain, Setup offers to keep "
-                    "it in a private file.")
+        notes << tr("The secret is stored in the keychain, never in the file. Without a keychain, "
+                    "it can go into a private file.")
               << CredentialForm::destinations(m_discovery);
     else
         notes << tr("No credentials are stored. You can add them later in Setup.");

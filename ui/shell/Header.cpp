@@ -175,9 +175,10 @@ void Header::arrange()
     }
     m_verdict->setText(title);
     // A fallback font, such as that for Japanese, may be taller.
+    const bool hasDetail = !facts.isEmpty() || !m_headline.silences.isEmpty() || !m_step->accessibleName().isEmpty();
     const int detail = std::max(body.height() + 4, body.size(0, (facts + m_headline.silences).join(u' ')).height());
     const int tall = fitTitle(m_texts->size() - QSize(0, detail));
-    const int top = (m_texts->height() - tall - detail) / 2;
+    const int top = (m_texts->height() - tall - (hasDetail ? detail : 0)) / 2;
     m_verdict->setGeometry(0, top, m_texts->width(), tall);
     fitDetail(QRect(0, top + tall + std::min(top, 2), m_texts->width(), detail), facts);
     m_more->setVisible(!m_isWall);

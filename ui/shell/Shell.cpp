@@ -313,7 +313,8 @@ bool Shell::hasPast() const
     const RecordingOutline &outline = m_timeline.outline();
     const RecordingGap *before = outline.gapAt(outline.begin.addMSecs(1));
     const QDateTime first = before ? before->end : outline.begin;
-    return !m_timeline.isOneMoment() && (m_timeline.isRecorded() || first.secsTo(m_timeline.end()) >= 30);
+    const qint64 leastSeconds = outline.changes.size() > 1 ? 30 : 300;
+    return !m_timeline.isOneMoment() && (m_timeline.isRecorded() || first.secsTo(m_timeline.end()) >= leastSeconds);
 }
 
 void Shell::refresh()

@@ -38,6 +38,11 @@ TrendsToolbar::TrendsToolbar(TrendsModel &model, const OpenClusters &clusters, T
     WrapLayout *ranges = rowIn(m_ranges);
     addRanges(*ranges);
 
+    QPushButton *all = Page::makeButton(this, tr("Show All"), u"trendsShowAll"_s, tr("Some lines are hidden"));
+    ranges->addWidget(all);
+    all->hide();
+    connect(all, &QPushButton::clicked, &model, &TrendsModel::showAll);
+    connect(&model, &TrendsModel::changed, all, [all, &model] { all->setVisible(!model.showsAll()); });
     m_threshold = Page::makeButton(this, tr("Th&reshold…"), u"trendsThreshold"_s, {});
     ranges->addWidget(m_threshold);
     connect(m_threshold, &QPushButton::clicked, this, &TrendsToolbar::thresholdWanted);

@@ -77,7 +77,8 @@ Result<std::unique_ptr<ZipArchive>> ZipArchive::open(const QString &path)
     zip_t *zip = zip_open(QFile::encodeName(file.fileName()).constData(), ZIP_RDONLY, nullptr);
     if (zip == nullptr) {
         char first = 0;
-        if (file.open(QFile::ReadOnly) && file.getChar(&first) && (first & 0x80) != 0) // an OpenPGP packet
+        constexpr QByteArrayView SessionKeys("\x84\x85\x86\x8c\xc1\xc3"); // with which an OpenPGP message begins
+        if (file.open(QFile::ReadOnly) && file.getChar(&first) && SessionKeys.contains(first))
             return Error{u"bundle.encrypted"_s,
                          path + u": it seems to be encrypted; decrypt it first: gpg --decrypt"_s};
         return malformed(path, u"it is no ZIP archive, or not a whole one"_s);

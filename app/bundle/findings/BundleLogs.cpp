@@ -57,14 +57,14 @@ bool isNamedByPrefixes(const QByteArray &start, bool isAlone)
 
 QString whyNoLog(const BundleContent &content, const QString &path)
 {
-    static const QRegularExpression slashed(uR"((?m)(?:^|[,;"\t])(\d\d?/\d\d?/\d{2,4}) \d\d?:\d\d)"_s);
+    static const QRegularExpression local(uR"((?m)(?:^|[,;"\t])(\d\d?[./]\d\d?[./]\d{2,4} \d\d?:\d\d[\d:.]*))"_s);
     const auto device = content.open(path);
     const QByteArray start = device ? device.value()->read(4096) : QByteArray();
-    const QString date = slashed.match(QString::fromUtf8(start)).captured(1);
     if (!LogSplitter::isText(start))
-        return NotUtf8;
-    return date.isEmpty() ? u"not recognised as a log"_s
-                          : u"the order of day and month in %1 is not known; save the dates as YYYY-MM-DD"_s.arg(date);
+        return u"it is not text, or not UTF-8"_s;
+    const QString time = local.match(QString::fromUtf8(start)).captured(1);
+    return time.isEmpty() ? u"not recognised as a log"_s
+                          : u"not recognised as a log; save times such as %1 as YYYY-MM-DD hh:mm:ss"_s.arg(time);
 }
 
 std::vector<const BundleFile *> logsAmong(const BundleContent &content, const BundleLayout &layout, BundleFacts &facts)

@@ -39,7 +39,7 @@ public:
     const std::map<QString, Item> &items() const { return m_items; }
     /// Changes with the file, a secret, a certificate, or the consent to ssh.
     QString digest() const;
-    /// For a recorder with this release, which keeps the items in `folder`.
+    /// For a recorder that keeps the items in `folder`.
     Adapted adaptedTo(const QString &folder) const;
 
 Q_SIGNALS:

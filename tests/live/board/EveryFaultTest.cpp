@@ -51,7 +51,7 @@ TEST(EveryFault, IsNamedByACheckAndAWatchAndShownWithoutScrolling)
     }
 
     WholeWindow whole(theme, settings, 3);
-    whole.run(1min);
+    whole.run(6min);
     const QWidget &card = *whole.open({1280, 800}).findChild<QWidget *>(u"doThisNow"_s);
     ASSERT_TRUE(whole.window->findChild<QWidget *>(u"timeSlider"_s)->isVisible()) << "it takes its share of the height";
     for (const auto &[name, state] : states) {

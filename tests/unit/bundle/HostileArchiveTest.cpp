@@ -87,7 +87,7 @@ TEST_F(HostileArchiveTest, NamesThatDoHarmBecomeHarmless)
         {"C:evil", "C-evil"},
         {"a\\..\\b", "a/b"},
         {"a\nb", "a-b"},
-        {"a\x1b[31mb", "a-[31mb"},
+        {"a\x1b[31mb", "a←[31mb"},
         {"a\xe2\x80\xaegpj.exe", "a-gpj.exe"},
         {"..", "unnamed"},
     };
@@ -145,6 +145,7 @@ TEST_F(HostileArchiveTest, RefusesWhatIsNoArchive)
 {
     expectRefused("", "no ZIP archive");
     expectRefused("text", "no ZIP archive");
+    expectRefused("\x89PNG", "no ZIP archive");
     expectRefused(forgedZip({{.name = "a", .content = "1"}}).chopped(1), "not a whole one");
     expectRefused(QByteArray(100000, 'P'), "no ZIP archive");
     store(output, "\x85\x02\x0c");

@@ -178,13 +178,14 @@ TEST(LooseFiles, ATableIsReadWithTheTimesOfASpreadsheetOrNamesThem)
         return judgeContent(
             oneFile("time;level;message\n" + time + ";error;Unable to save the Post\n", u"export.csv"_s));
     };
-    for (const char *time : {"01.12.2026 15:04:00", "1.12.2026 15:04", "12/1/2026 3:04:00 PM", "2026-12-01 15:04"}) {
+    for (const char *time : {"01.12.2026 15:04:00", "1.12.2026 15:04", "2026-12-01 15:04"}) {
         const BundleJudgement read = judged(time);
         ASSERT_TRUE(read.logs && read.logs->size() == 1) << time;
         EXPECT_EQ(logtime::textOf((*read.logs)[0].at), u"2026-12-01T15:04:00.000Z"_s) << time;
     }
-    EXPECT_THAT(judged("12/1/2026 15:04").unread.join(u' ').toStdString(),
-                testing::HasSubstr("day and month in 12/1/2026"));
+    // Day and month may be in either order, also with AM and PM.
+    for (const char *time : {"12/1/2026 15:04", "10/01/2027 10:00:00 am", "01.12.26 15:04"})
+        EXPECT_THAT(judged(time).unread.join(u' ').toStdString(), testing::HasSubstr("as YYYY-MM-DD")) << time;
 }
 
 TEST(LooseFiles, AnEncodingThatIsNotReadIsNamed)

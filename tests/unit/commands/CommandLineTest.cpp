@@ -169,7 +169,7 @@ TEST(CommandLine, HelpIsACommand)
     EXPECT_EQ(read({u"check"_s, u"help"_s}).file, u"help"_s);
     for (const QStringList &topics : {QStringList{u"s3cret"_s}, QStringList{u"check"_s, u"watch"_s}})
         EXPECT_EQ(refusal(QStringList{u"help"_s} + topics),
-                  "help takes the name of one command or topic; see rollcall --help");
+                  "help takes one command, page or word from a heading; see rollcall --help");
 }
 
 TEST(CommandLine, RefusesWrongUsage)

@@ -157,7 +157,7 @@ TEST(Verdict, OddVersionBesideADeadNode)
     bench.ping(2, u"10.10.1"_s);
     bench.down(1, NetFailure::Refused);
     EXPECT_EQ(bench.verdict(),
-              u"app1 is down: connection refused, twice in 15 s; app2 runs 10.10.1, two others 10.11.2."_s);
+              u"app1 is down: connection refused, twice in 15 s; app2 runs 10.10.1, two others run 10.11.2."_s);
 }
 
 TEST(Verdict, VersionsWithoutAMajority)

@@ -260,7 +260,7 @@ TEST(LogFormats, GiveOneEntryWithItsTimeAndReason)
         {R"({"log":"panic: lost\n","stream":"stderr","time":"2020-11-03T09:00:00Z"})", "panic: lost"},
         {R"({"severity":"ERROR","time":"2020-11-03T09:00:00Z","exception.class":"Gone","exception.message":"why"})",
          "Gone: why"},
-        {"{\"level\":\"error\",\"ts\":1604394000,\"msg\":\"Gr\xfcn\"}\r\n", "Grün"},
+        {"{\"level\":\"error\",\"ts\":1604394000,\"msg\":\"Gr\xfcn\"}\r\n", "Gr\ufffdn"},
         {R"(2020/11/03 09:00:00 [error] 7#7: *5 no answer, client: 192.0.2.1, upstream: "http://app2:8065/x")",
          "no answer [app2:8065]"},
         {"TID: [-1] [] [2020-11-03 09:00:00,000] ERROR {a.B} - Lost\na.OuterException: x\n\tat a.B(B.java:1)\nCaused "

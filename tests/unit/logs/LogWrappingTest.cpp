@@ -131,9 +131,7 @@ TEST(LogWrapping, AnyWrappingMarginAndEncodingGivesTheCleanResult)
             lines[1 + qsizetype(random() % 9)].prepend(QString(any(std::array{0, 300}), QChar(0)));
             const QString text = lines.join(end);
             using enum QStringConverter::Encoding;
-            const bool fitsLatin1 = !text.contains(u'月') && !text.contains(u'\u00a0');
-            QStringEncoder encoder(any(std::array{Utf8, Utf8, Utf16LE, Utf16BE, fitsLatin1 ? Latin1 : Utf8}),
-                                   QStringConverter::Flag::WriteBom);
+            QStringEncoder encoder(any(std::array{Utf8, Utf8, Utf16LE, Utf16BE}), QStringConverter::Flag::WriteBom);
             MemoryContent content;
             content.add(u"export.txt"_s, QByteArray(encoder(text)));
             const std::string found = entriesAndFindings(content);

@@ -106,7 +106,7 @@ TEST_F(BoardCardsTest, TilesAndChipsAreAsWideAsTheirNames)
 TEST_F(BoardCardsTest, AChosenProblemStaysWhileOthersComeAndGo)
 {
     const ClusterKey key = clusters.add(nodes(5).breakDown(0).clockSkew(2));
-    EXPECT_THAT(textOf("boardEvidence"), testing::HasSubstr("app1"));
+    EXPECT_THAT(textOf("boardSteps"), testing::HasSubstr("nothing listens"));
     EXPECT_THAT(textOf("boardWhy"), testing::Not(testing::HasSubstr("is down"))) << "the header says so";
     child<SegmentedSwitch>("problemSwitch").segment(1)->click();
     EXPECT_THAT(textOf("boardWhy"), testing::HasSubstr("clock of app3"));
@@ -119,7 +119,7 @@ TEST_F(BoardCardsTest, AChosenProblemStaysWhileOthersComeAndGo)
     EXPECT_TRUE(QGuiApplication::clipboard()->text().startsWith(u"timedatectl"));
 
     clusters.publish(key, nodes(5).breakDown(0).state());
-    EXPECT_THAT(textOf("boardEvidence"), testing::HasSubstr("app1"));
+    EXPECT_THAT(textOf("boardSteps"), testing::HasSubstr("nothing listens"));
     EXPECT_THAT(textOf("boardWhy"), testing::Not(testing::HasSubstr("is down"))) << "the header says so";
     EXPECT_FALSE(child<QWidget>("problemSwitch").isVisible());
 }

@@ -70,7 +70,7 @@ TEST_F(BundlePageTest, CollectsShowsAndOnlyThenSaves)
     EXPECT_EQ(summary(), u"Collecting: 4 of 10 done, 18.5 MB."_s);
     job().finishCollecting();
     settle();
-    EXPECT_EQ(summary(), u"Collected, but not saved yet. 31 place(s) were hidden."_s);
+    EXPECT_EQ(summary(), u"Collected, but not saved yet. Secrets and personal details hidden: 31."_s);
     const auto *files = find<QListView>("bundleFiles").model();
     ASSERT_EQ(files->rowCount(), 5);
     EXPECT_EQ(files->index(0, 0).data().toString(), u"nodes/app3/mattermost.log"_s) << "what is missing comes first";

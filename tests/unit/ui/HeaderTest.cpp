@@ -101,7 +101,7 @@ TEST_F(HeaderTest, DetailsWithoutRoomAreCountedAndOpenWithTheGaps)
     header.setHeadline(line, {});
     settle();
     EXPECT_EQ(header.findChild<QLabel *>(u"verdict"_s)->text(), u"app2 is down"_s);
-    EXPECT_EQ(header.findChild<QLabel *>(u"detail"_s)->text(), u"Not checked: logs · 2 of 3 nodes are serving · +1"_s);
+    EXPECT_EQ(header.findChild<QLabel *>(u"detail"_s)->text(), u"2 of 3 nodes are serving · +1"_s);
     EXPECT_EQ(header.findChild<QLabel *>(u"silence"_s)->text(), u"Paused"_s);
     header.findChild<QPushButton *>(u"headerMore"_s)->click();
     QString shown;

@@ -104,7 +104,7 @@ TEST_F(HelpTest, SearchFindsWholeWordsAndHeadingsFirst)
     QTest::keyClicks(help.findChild<QLineEdit *>(), u"roll back"_s);
     QTest::keyClick(help.findChild<QLineEdit *>(), Qt::Key_Return);
     EXPECT_EQ(browser->source().fileName(), u"guide.md"_s);
-    EXPECT_EQ(browser->textCursor().block().text(), u"Run a step over ssh"_s);
+    EXPECT_EQ(browser->textCursor().block().text(), u"Roll back, abort or resume"_s);
     EXPECT_TRUE(browser->viewport()->rect().contains(browser->cursorRect().center()));
 }
 

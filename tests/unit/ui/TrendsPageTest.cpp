@@ -226,11 +226,13 @@ TEST_F(TrendsPageTest, DigitsToggleAndDoubleClickIsolates)
     press(Qt::Key_1);
     ASSERT_EQ(chart().content().lines.size(), 1U);
     EXPECT_EQ(chart().content().lines[0].colour, colour(1)); // it keeps its colour
+    EXPECT_TRUE(child<QPushButton>("trendsShowAll").isVisible());
     press(Qt::Key_1, Qt::AltModifier);
     ASSERT_EQ(chart().content().lines.size(), 1U);
     EXPECT_EQ(chart().content().lines[0].name, u"app1"_s);
     press(Qt::Key_1, Qt::AltModifier);
     EXPECT_EQ(chart().content().lines.size(), 2U);
+    EXPECT_FALSE(child<QPushButton>("trendsShowAll").isVisible());
 }
 
 void enterThreshold(QWidget &page, int value)

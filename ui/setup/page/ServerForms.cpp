@@ -48,7 +48,7 @@ public:
             m_user = addField(tr("User"), u"user"_s, before().login ? before().login->user : QString());
         m_secret = addField(m_user ? tr("Password") : tr("Token"), u"token"_s);
         m_secret->setEchoMode(QLineEdit::Password);
-        addText(tr("It goes into your keychain; without one, Setup offers a private file. It is sent only to: %1")
+        addText(tr("It goes into your keychain; without one, it can go into a private file. It is sent only to: %1")
                     .arg(destinations().join(u"; ")),
                 Label::Role::Caption);
         auto *how = new Fold(m_theme, tr("How Do I Get One?"));
@@ -280,8 +280,8 @@ public:
         CodeBlock *role = newCode({});
         m_body->addWidget(role);
         m_body->addWidget(m_servers);
-        addText(tr("You can also paste a connection string. The password goes into your keychain; without one, Setup "
-                   "offers a private file."),
+        addText(tr("You can also paste a connection string. The password goes into your keychain; without one, "
+                   "it can go into a private file."),
                 Label::Role::Caption);
         QLineEdit *user = m_servers->userField();
         if (user->text().isEmpty())
