@@ -81,6 +81,7 @@ void Tray::listClusters()
         m_menu->removeAction(action);
         action->deleteLater(); // the menu may be triggering it
     }
+    m_clusterActions.reserve(qsizetype(m_clusters.size()));
     for (const auto &[key, cluster] : m_clusters) {
         const QString line = tr("%1: %2").arg(cluster.state->file->name, cluster.verdict);
         auto *action =
