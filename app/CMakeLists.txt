@@ -61,9 +61,10 @@ file(GLOB_RECURSE procedures CONFIGURE_DEPENDS ${resources}/procedures/*.json ${
 qt_add_resources(rollcall_guide procedures PREFIX / BASE ${resources} FILES ${procedures})
 rollcall_room(bundle bundle DEPENDS rollcall_history rollcall_logs rollcall_audit rollcall_secrets rollcall_document)
 pkg_check_modules(ROLLCALL_ZIP REQUIRED IMPORTED_TARGET libzip)
+pkg_check_modules(ROLLCALL_ISAL REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(ROLLCALL_GPGME REQUIRED IMPORTED_TARGET gpgme)
 pkg_check_modules(ROLLCALL_ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
-target_link_libraries(rollcall_bundle PRIVATE PkgConfig::ROLLCALL_ARCHIVE PkgConfig::ROLLCALL_ZIP
+target_link_libraries(rollcall_bundle PRIVATE PkgConfig::ROLLCALL_ARCHIVE PkgConfig::ROLLCALL_ZIP PkgConfig::ROLLCALL_ISAL
                       PkgConfig::ROLLCALL_GPGME ZLIB::ZLIB)
 find_library(ROLLCALL_TOML tomlplusplus REQUIRED) # only TomlSettings.cpp includes it
 target_link_libraries(rollcall_bundle PRIVATE ${ROLLCALL_TOML})

@@ -6,6 +6,8 @@
 #include "bundle/archive/Seal.h"
 
 #include <QFile>
+#include <isa-l/crc.h>
+#include <isa-l/igzip_lib.h>
 #include <zip.h>
 
 namespace rollcall {
@@ -14,13 +16,30 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr zip_uint32_t DeflateLevel = 2; ///< on logs, libzip's 9 takes several times as long for a little less
+/// ISA-L packs logs ten times as fast as libzip's zlib, and nearly as small.
+struct Deflater
+{
+    explicit Deflater(std::unique_ptr<QIODevice> from) : device(std::move(from))
+    {
+        isal_deflate_init(&stream);
+        stream.level = 2;
+        stream.level_buf = tables.data();
+        stream.level_buf_size = quint32(tables.size());
+    }
 
-/// Gives one input to the library, which deletes this object.
+    std::unique_ptr<QIODevice> device;
+    isal_zstream stream{};
+    std::array<uchar, ISAL_DEF_LVL2_DEFAULT> tables{};
+    QByteArray plain;
+};
+
+/// Gives one input, already compressed, to the library, which deletes this object.
 struct ZipSource
 {
     const ZipInput &input;
-    std::unique_ptr<QIODevice> device;
+    std::unique_ptr<Deflater> deflater;
+    qint64 size = input.size;
+    quint32 crc = 0;
     zip_error_t error{};
 
     zip_int64_t fail(int code)
@@ -28,17 +47,33 @@ struct ZipSource
         zip_error_set(&error, code, 0);
         return -1;
     }
-    zip_int64_t read(char *data, zip_uint64_t most)
+    zip_int64_t read(uchar *data, zip_uint64_t most)
     {
-        const qint64 size = device->read(data, qint64(most));
-        return hasFailed(*device) ? fail(ZIP_ER_READ) : std::max<qint64>(size, 0);
+        auto &[device, stream, tables, plain] = *deflater;
+        stream.next_out = data;
+        stream.avail_out = quint32(most);
+        while (stream.avail_out > 0 && stream.internal_state.state != ZSTATE_END) {
+            if (stream.avail_in == 0 && stream.end_of_stream == 0) {
+                plain = device->read(qint64{1} << 16);
+                stream.next_in = reinterpret_cast<uchar *>(plain.data());
+                stream.avail_in = quint32(plain.size());
+                stream.end_of_stream = plain.isEmpty() ? 1 : 0;
+                crc = crc32_gzip_refl(crc, stream.next_in, stream.avail_in);
+                size += plain.size();
+            }
+            if (hasFailed(*device) || isal_deflate(&stream) != COMP_OK)
+                return fail(ZIP_ER_READ);
+        }
+        return stream.next_out - data;
     }
     zip_int64_t describe(void *data) const
     {
         auto *status = static_cast<zip_stat_t *>(data);
         zip_stat_init(status);
-        status->size = static_cast<zip_uint64_t>(input.size);
-        status->valid = ZIP_STAT_SIZE;
+        status->size = static_cast<zip_uint64_t>(size);
+        status->crc = crc; // the library asks again after reading
+        status->comp_method = ZIP_CM_DEFLATE;
+        status->valid = ZIP_STAT_SIZE | ZIP_STAT_CRC | ZIP_STAT_COMP_METHOD;
         return sizeof *status;
     }
 
@@ -50,12 +85,13 @@ struct ZipSource
             return zip_source_make_command_bitmap(ZIP_SOURCE_OPEN, ZIP_SOURCE_READ, ZIP_SOURCE_CLOSE, ZIP_SOURCE_STAT,
                                                   ZIP_SOURCE_ERROR, ZIP_SOURCE_FREE, -1);
         case ZIP_SOURCE_OPEN:
-            self->device = self->input.open();
-            return self->device != nullptr ? 0 : self->fail(ZIP_ER_OPEN);
+            self->deflater = std::make_unique<Deflater>(self->input.open());
+            self->size = self->crc = 0;
+            return self->deflater->device != nullptr ? 0 : self->fail(ZIP_ER_OPEN);
         case ZIP_SOURCE_READ:
-            return self->read(static_cast<char *>(data), length);
+            return self->read(static_cast<uchar *>(data), length);
         case ZIP_SOURCE_CLOSE:
-            self->device.reset();
+            self->deflater.reset();
             return 0;
         case ZIP_SOURCE_STAT:
             return self->describe(data);
@@ -101,7 +137,7 @@ bool add(zip_t *archive, const ZipInput &input, const QDateTime &time)
     }
     const auto index = static_cast<zip_uint64_t>(added);
     constexpr zip_uint32_t Attributes = zip_uint32_t{0100644} << 16; // a regular file
-    return zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, DeflateLevel) == 0 &&
+    return zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, 0) == 0 &&
            zip_file_set_dostime(archive, index, dosTime(time.time()), dosDate(time.date()), 0) == 0 &&
            zip_file_set_external_attributes(archive, index, 0, ZIP_OPSYS_UNIX, Attributes) == 0;
 }
