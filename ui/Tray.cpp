@@ -81,7 +81,6 @@ void Tray::listClusters()
         m_menu->removeAction(action);
         action->deleteLater(); // the menu may be triggering it
     }
-    m_clusterActions.reserve(qsizetype(m_clusters.size()));
     for (const auto &[key, cluster] : m_clusters) {
         const QString line = tr("%1: %2").arg(cluster.state->file->name, cluster.verdict);
         auto *action =
@@ -127,6 +126,7 @@ QString Tray::toolTip() const
 {
     constexpr qsizetype MostLines = 5;
     std::vector<std::pair<State, QString>> lines;
+    lines.reserve(m_clusters.size());
     for (const auto &[key, cluster] : m_clusters)
         lines.emplace_back(cluster.state->confirmedState(),
                            tr("%1: %2").arg(cluster.state->file->name, cluster.verdict));
