@@ -52,6 +52,12 @@ std::optional<Agreement::Kind> kindNamed(const QString &name)
     return std::nullopt;
 }
 
+/// The command as 0.2.0 had it. Leaving out the containers of `compose run` only narrows what was agreed then.
+QString withoutOneOffFilter(QString command)
+{
+    return command.remove(" | xargs -I@ [sudo -n] docker ps -aq -f id=@ -f label=com.docker.compose.oneoff=False"_L1);
+}
+
 /// Returns false if part of the entry is not in the format of toBytes().
 bool readEntry(const QJsonObject &entry, std::vector<Agreement> &agreements)
 {
@@ -190,7 +196,8 @@ bool Agreements::covers(const Agreement &agreement) const
                 if (each.kind != agreement.kind || each.to != agreement.to)
                     continue;
                 for (const QString &command : each.name.split(u'\n'))
-                    waiting.removeAll(command);
+                    waiting.removeIf(
+                        [&](const QString &one) { return one == command || withoutOneOffFilter(one) == command; });
             }
         }
         return waiting.isEmpty();

@@ -294,20 +294,18 @@ TEST_F(AccessLog, OfApacheBesideALogWithoutStatus)
     expectCounts();
 }
 
-TEST_F(AccessLog, IsStillReadWithTheAgreementsOfTheLastRelease)
+TEST_F(AccessLog, ACommandThatHasChangedIsAskedForAgain)
 {
     m_cluster.extras->accessLog.path = m_sshd.path(u"access.log"_s);
     m_isAgreed = false;
     Agreement all = hostAgreementsFor(m_cluster).front();
     const QString present = all.name;
-    all.name.remove(uR"(|TransferLog|"%)"_s)
-        .replace(uR"(grep -oE ' -f[ =]/\S+' | cut -c 5-)"_s, uR"(sed -nE 's,.* -f[ =](/\S+).*,\1,p')"_s)
-        .replace(u"${f:-/etc/haproxy/haproxy.cfg}"_s, uR"("${f:-/etc/haproxy/haproxy.cfg}")"_s);
+    all.name.remove(uR"(|TransferLog|"%)"_s);
     ASSERT_NE(all.name, present);
     m_agreements.agreeForThisRun({all});
-    EXPECT_TRUE(awaitedHostAgreements(m_cluster, m_agreements).empty());
+    EXPECT_FALSE(awaitedHostAgreements(m_cluster, m_agreements).empty());
     append(line());
-    EXPECT_EQ(read(), "read 1 0");
+    EXPECT_EQ(read(), "not_agreed 0 0");
 }
 
 TEST_F(AccessLog, OfCaddy)

@@ -154,17 +154,16 @@ TEST_F(LiveTrust, ItWarnsOfUnreadableSecretsAndSeesTheServicesVariables)
     QFile::remove(saved + u"/chat.env");
 }
 
-TEST_F(LiveTrust, AReleasedAgreementWithARecorderIsEnough)
+TEST_F(LiveTrust, AnAgreementToOnlyARecordersHistoryIsCompleted)
 {
     const QString file = write({{u"recorder"_s, QJsonObject{{u"ssh"_s, u"monitor"_s}, {u"cluster"_s, u"chat"_s}}}});
-    QDir(m_folder.path()).mkpath(u"rollcall/agreements.json.lock"_s); // so nothing more can be stored
+    QDir(m_folder.path()).mkpath(u"rollcall"_s);
     ASSERT_TRUE(savePrivateFile(m_folder.filePath(u"rollcall/agreements.json"_s), R"({"schema": 1, "agreements": [{
         "kind": "commands", "name": "rollcall history --from TIME --to TIME -- 'chat'",
         "to": [{"scheme": "ssh", "host": "monitor", "port": 0}]}]})"));
-    EXPECT_EQ(TerminalProgram({u"trust"_s, file}, environment()).status(), 0);
     Program script({u"trust"_s, file}, environment());
     EXPECT_EQ(script.status(), 0);
-    EXPECT_FALSE(script.out.contains("rollcall share"));
+    EXPECT_TRUE(script.out.contains("rollcall share"));
 }
 
 TEST_F(LiveTrust, AnUnattendedCheckSendsNothingAndSaysSo)
