@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/Tray.h"
 #include "base/PlainText.h"
-#include "health/Healthy.h"
+#include "health/model/Healthy.h"
 
 #include "ui/theme/AppIcon.h"
 #include "ui/theme/StateShape.h"

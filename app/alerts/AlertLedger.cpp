@@ -4,7 +4,7 @@
 
 #include "alerts/AlertPrivacy.h"
 #include "cluster/ClusterDigest.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "incidents/IncidentJson.h"
 #include "incidents/IncidentTracker.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 #include <QJsonObject>
 

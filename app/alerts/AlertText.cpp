@@ -7,7 +7,7 @@
 #include "diagnosis/ProblemOutline.h"
 #include "diagnosis/ProblemSummary.h"
 #include "diagnosis/Report.h"
-#include "health/activities/Activity.h"
+#include "health/model/Activity.h"
 #include <QRegularExpression>
 #include <QUuid>
 

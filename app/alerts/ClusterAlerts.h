@@ -5,7 +5,7 @@
 #include "alerts/AlertMeans.h"
 #include "alerts/AlertSurvey.h"
 #include "alerts/sharing/PlanBinding.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include <QJsonObject>
 #include <QObject>
 

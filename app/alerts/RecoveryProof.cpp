@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/RecoveryProof.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityStates.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
 #include "health/wording/Phrases.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "incidents/Recovery.h"
 
 using namespace Qt::StringLiterals;

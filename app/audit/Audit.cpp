@@ -5,7 +5,7 @@
 #include "audit/AuditInput.h"
 #include "audit/ValueRules.h"
 #include "cluster/ProductProfile.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 
 #include <QJsonArray>
 #include <algorithm>

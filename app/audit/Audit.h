@@ -4,7 +4,7 @@
 
 #include "audit/Check.h"
 #include "audit/HostAnswers.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "health/wording/Wording.h"
 
 #include <QJsonObject>

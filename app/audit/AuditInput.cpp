@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
 
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 
 #include <QJsonArray>
 #include <algorithm>

@@ -4,8 +4,8 @@
 
 #include "audit/Check.h"
 #include "audit/HostAnswers.h"
-#include "health/catalogue/Steps.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
+#include "health/model/Steps.h"
 #include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
 

@@ -4,7 +4,7 @@
 
 #include "audit/HostFacts.h"
 #include "audit/NginxSite.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "host/HostCommand.h"
 
 #include <QString>

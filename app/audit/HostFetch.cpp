@@ -3,7 +3,7 @@
 #include "audit/HostFetch.h"
 
 #include "base/PlainText.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 
 #include <QTimer>
 

@@ -3,7 +3,7 @@
 #include "audit/NginxSite.h"
 
 #include "base/Url.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 #include <QUrl>
 #include <algorithm>

@@ -4,11 +4,13 @@
 
 #include "base/Utc.h"
 #include "cluster/BuiltInData.h"
-#include "health/catalogue/Entry.h"
-#include "health/rules/ValueTable.h"
-#include "health/state/Balancer.h"
-#include "health/state/Databases.h"
-#include "health/state/Workload.h"
+#include "health/model/Balancer.h"
+#include "health/model/Databases.h"
+#include "health/model/Entry.h"
+#include "health/model/ValueTable.h"
+#include "health/model/Workload.h"
+#include "health/wording/AdviceContext.h"
+#include "health/wording/FindingText.h"
 #include <QDir>
 
 #include <QJsonArray>

@@ -6,7 +6,7 @@
 
 namespace rollcall {
 
-/// What findings are about. Each family has its own file in `health/catalogue/`.
+/// What findings are about. Each family has its own file of texts in `health/findings/`.
 enum class Family {
     Computer,
     Nodes,

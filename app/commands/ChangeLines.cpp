@@ -5,7 +5,7 @@
 #include "diagnosis/Causes.h"
 #include "diagnosis/Report.h"
 #include "diagnosis/VerdictWording.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/Wording.h"
 
 #include <QJsonArray>

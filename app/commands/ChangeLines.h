@@ -6,7 +6,7 @@
 #include "commands/Output.h"
 #include "diagnosis/ChangeWording.h"
 #include "diagnosis/EventDetector.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 #include <optional>
 #include <vector>

@@ -13,7 +13,7 @@
 #include "guide/rollout/RehearsalSender.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/run/ScriptExport.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "host/SshAccess.h"
 #include "platform/Streams.h"
 #include "trust/HostAgreement.h"

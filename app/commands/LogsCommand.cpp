@@ -11,7 +11,7 @@
 #include "bundle/findings/LogCoverage.h"
 #include "bundle/findings/LooseFiles.h"
 #include "commands/SourceKind.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 #include "health/wording/Wording.h"
 #include "logs/LogTime.h"
 #include "platform/BackgroundTask.h"

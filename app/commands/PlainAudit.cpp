@@ -3,7 +3,7 @@
 #include "base/ShellQuoting.h"
 #include "commands/AuditCommand.h"
 #include "document/TextWriter.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "health/wording/Wording.h"
 #include "trust/HostAgreement.h"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "commands/Output.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 #include <QString>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "incidents/Incident.h"
 #include "incidents/Maintenance.h"
 #include "platform/Job.h"

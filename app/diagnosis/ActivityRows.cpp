@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ActivityRows.h"
 
-#include "health/activities/ActivityStates.h"
 #include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
+#include "health/wording/summary/ActivityStates.h"
 
 using namespace Qt::StringLiterals;
 

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Basis.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
+#include "net/TlsFault.h"
 
 namespace rollcall {
 

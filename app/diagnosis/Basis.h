@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/Finding.h"
+#include "health/model/Finding.h"
 
 namespace rollcall {
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Blame.h"
 
-#include "health/activities/ActivityCauses.h"
-#include "health/parts/PartSubject.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/PartSubject.h"
 #include <QSet>
 #include <algorithm>
 #include <map>

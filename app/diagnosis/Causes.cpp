@@ -4,11 +4,11 @@
 #include "cluster/Roles.h"
 #include "diagnosis/Blame.h"
 #include "diagnosis/Explanations.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartSubject.h"
-#include "health/rules/Starvation.h"
-#include "health/state/SiteShape.h"
+#include "health/findings/load/Starvation.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
+#include "health/model/PartSubject.h"
+#include "health/model/SiteShape.h"
 #include <algorithm>
 #include <set>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
-#include "health/state/Finding.h"
+#include "health/model/Finding.h"
 #include <map>
 #include <vector>
 

@@ -3,12 +3,12 @@
 #include "diagnosis/ChangeReach.h"
 
 #include "diagnosis/ProblemQuotes.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/catalogue/HostRows.h"
-#include "health/catalogue/KnownCauses.h"
-#include "health/catalogue/LogAxes.h"
-#include "health/parts/PartKind.h"
-#include "health/parts/PartSubject.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/HostRows.h"
+#include "health/model/KnownCauses.h"
+#include "health/model/LogAxes.h"
+#include "health/model/PartKind.h"
+#include "health/model/PartSubject.h"
 
 #include <QRegularExpression>
 

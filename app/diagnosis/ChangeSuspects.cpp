@@ -4,8 +4,8 @@
 
 #include "base/Utc.h"
 #include "diagnosis/ChangeReach.h"
-#include "health/activities/ActivityLedger.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
+#include "health/tracking/activities/ActivityLedger.h"
 
 namespace rollcall {
 

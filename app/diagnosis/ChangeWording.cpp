@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ChangeWording.h"
 #include "base/Utc.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/ChangePhrases.h"
 #include "health/wording/Phrases.h"
 #include <algorithm>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "diagnosis/HistoryEvent.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 namespace rollcall {
 

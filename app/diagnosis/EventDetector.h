@@ -4,7 +4,7 @@
 
 #include "diagnosis/HistoryEvent.h"
 #include "diagnosis/LastReadings.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include <map>
 #include <set>
 #include <vector>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/state/Finding.h"
+#include "health/model/Finding.h"
 
 #include <span>
 

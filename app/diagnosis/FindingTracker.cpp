@@ -4,9 +4,9 @@
 
 #include "diagnosis/Causes.h"
 #include "diagnosis/OpenQuestions.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartSubject.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
+#include "health/model/PartSubject.h"
 
 #include <algorithm>
 #include <ranges>

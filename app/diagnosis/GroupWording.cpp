@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/GroupWording.h"
-#include "health/catalogue/Entry.h"
-#include "health/rules/Starvation.h"
+#include "health/findings/load/Starvation.h"
+#include "health/model/Entry.h"
+#include "health/wording/FindingText.h"
 #include <QJsonArray>
 #include <algorithm>
 #include <unordered_map>

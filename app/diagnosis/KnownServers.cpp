@@ -3,7 +3,7 @@
 #include "diagnosis/KnownServers.h"
 
 #include "base/MattermostSettings.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "redaction/ServerNames.h"
 
 #include <QJsonArray>

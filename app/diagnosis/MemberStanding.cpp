@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/MemberStanding.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 
 #include "health/wording/Phrases.h"
 

@@ -3,8 +3,8 @@
 #include "diagnosis/OpenQuestions.h"
 #include "diagnosis/Blame.h"
 #include "diagnosis/Causes.h"
-#include "health/activities/ActivityLedger.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
+#include "health/tracking/activities/ActivityLedger.h"
 #include <algorithm>
 #include <set>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "diagnosis/Diagnosis.h"
-#include "health/state/TargetFault.h"
+#include "health/model/TargetFault.h"
 
 #include <QSet>
 

@@ -5,13 +5,13 @@
 #include "base/PlainText.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/UserImpact.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityStates.h"
-#include "health/activities/FailureSpan.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/LoggedParts.h"
-#include "health/parts/PartSubject.h"
-#include "health/rules/Rules.h"
+#include "health/findings/Rules.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
+#include "health/model/LoggedParts.h"
+#include "health/model/PartSubject.h"
+#include "health/tracking/activities/FailureSpan.h"
+#include "health/wording/summary/ActivityStates.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "diagnosis/Diagnosis.h"
-#include "health/state/ServerQuote.h"
+#include "health/model/ServerQuote.h"
 
 namespace rollcall {
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ProblemSummary.h"
 
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartKind.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/Entry.h"
+#include "health/model/EvidenceJson.h"
+#include "health/model/PartKind.h"
 
 #include <cmath>
 

@@ -5,7 +5,7 @@
 #include "diagnosis/Basis.h"
 #include "diagnosis/ChangeWording.h"
 #include "diagnosis/checks/Checks.h"
-#include "health/state/ServerQuote.h"
+#include "health/model/ServerQuote.h"
 
 namespace rollcall {
 

@@ -7,16 +7,16 @@
 #include "diagnosis/ReportParts.h"
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/VerdictWording.h"
-#include "health/parts/PartKind.h"
-#include "health/parts/PartStates.h"
-#include "health/state/ConnectionLimits.h"
-#include "health/state/Databases.h"
-#include "health/state/EvidenceJson.h"
-#include "health/state/Workload.h"
+#include "health/model/ConnectionLimits.h"
+#include "health/model/Databases.h"
+#include "health/model/EvidenceJson.h"
+#include "health/model/PartKind.h"
+#include "health/model/Workload.h"
 #include "health/wording/CauseWording.h"
 #include "health/wording/ChangePhrases.h"
 #include "health/wording/CoverageWording.h"
 #include "health/wording/Wording.h"
+#include "health/wording/summary/PartStates.h"
 
 #include <QJsonArray>
 #include <cmath>

@@ -3,7 +3,7 @@
 #include "diagnosis/SettingChanges.h"
 
 #include "base/MattermostSettings.h"
-#include "health/ConfigDifference.h"
+#include "health/model/ConfigDifference.h"
 #include "health/wording/Wording.h"
 #include "redaction/Redaction.h"
 #include "redaction/SettingValues.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/FileSettings.h"
-#include "health/state/Observation.h"
+#include "health/model/FileSettings.h"
+#include "health/model/Observation.h"
 
 namespace rollcall {
 

@@ -5,8 +5,8 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/FindingTracker.h"
 #include "diagnosis/OpenQuestions.h"
-#include "health/Healthy.h"
-#include "health/tracking/WorkInProgress.h"
+#include "health/model/Healthy.h"
+#include "health/model/WorkInProgress.h"
 
 #include <algorithm>
 

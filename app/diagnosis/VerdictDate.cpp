@@ -6,7 +6,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/FindingTracker.h"
 #include "diagnosis/VerdictWording.h"
-#include "health/Healthy.h"
+#include "health/model/Healthy.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/ClusterState.h"
-#include "health/tracking/WorkInProgress.h"
+#include "health/model/ClusterState.h"
+#include "health/model/WorkInProgress.h"
 
 namespace rollcall {
 

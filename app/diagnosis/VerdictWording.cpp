@@ -6,14 +6,14 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/GroupWording.h"
 #include "diagnosis/UserImpact.h"
-#include "health/Healthy.h"
-#include "health/activities/Doubts.h"
-#include "health/catalogue/Entry.h"
-#include "health/tracking/WorkInProgress.h"
+#include "health/model/Entry.h"
+#include "health/model/Healthy.h"
+#include "health/model/WorkInProgress.h"
 #include "health/wording/CauseWording.h"
 #include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
 #include "health/wording/WorkWords.h"
+#include "health/wording/summary/Doubts.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

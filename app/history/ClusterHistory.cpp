@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/ClusterHistory.h"
 
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "history/HistoryFolders.h"
 #include "history/StoredHistory.h"
 #include "history/StoredReadings.h"

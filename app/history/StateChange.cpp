@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/StateChange.h"
-#include "health/Healthy.h"
+#include "health/model/Healthy.h"
 
 #include "base/Spreadsheet.h"
 #include "diagnosis/KnownServers.h"
 #include "diagnosis/Report.h"
-#include "health/state/EvidenceJson.h"
-#include "health/state/PlannedWorkJson.h"
+#include "health/model/EvidenceJson.h"
+#include "health/model/PlannedWorkJson.h"
 #include "incidents/IncidentJson.h"
 #include "redaction/PeopleFilter.h"
 #include "redaction/Redaction.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/ClusterState.h"
-#include "health/state/Observation.h"
+#include "health/model/ClusterState.h"
+#include "health/model/Observation.h"
 #include "health/tracking/Climb.h"
 #include "probe/ProbeSpec.h"
 

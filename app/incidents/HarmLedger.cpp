@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/HarmLedger.h"
 
-#include "health/activities/ActivityCauses.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartKind.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
+#include "health/model/PartKind.h"
 
 #include <algorithm>
 

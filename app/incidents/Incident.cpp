@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/Incident.h"
 
-#include "health/state/Judgement.h"
+#include "health/wording/summary/Judgement.h"
 
 #include <limits>
 

@@ -4,7 +4,7 @@
 
 #include "diagnosis/HistoryEvent.h"
 #include "diagnosis/ProblemSummary.h"
-#include "health/state/TargetFault.h"
+#include "health/model/TargetFault.h"
 #include "incidents/UptimeSpan.h"
 
 #include <QDateTime>

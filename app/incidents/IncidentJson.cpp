@@ -4,8 +4,8 @@
 
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/EvidenceJson.h"
 
 #include <QJsonArray>
 #include <algorithm>

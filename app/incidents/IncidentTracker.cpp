@@ -3,8 +3,8 @@
 #include "incidents/IncidentTracker.h"
 
 #include "diagnosis/Causes.h"
-#include "health/catalogue/Entry.h"
-#include "health/state/Judgement.h"
+#include "health/model/Entry.h"
+#include "health/wording/summary/Judgement.h"
 #include "incidents/IncidentStory.h"
 
 #include <algorithm>

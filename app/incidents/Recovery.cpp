@@ -3,12 +3,12 @@
 #include "incidents/Recovery.h"
 #include "cluster/LastingAddress.h"
 #include "cluster/RuleSettings.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityLedger.h"
-#include "health/activities/Doubts.h"
-#include "health/catalogue/Entry.h"
-#include "health/catalogue/Sources.h"
-#include "health/state/Databases.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Databases.h"
+#include "health/model/Entry.h"
+#include "health/model/Sources.h"
+#include "health/tracking/activities/ActivityLedger.h"
+#include "health/wording/summary/Doubts.h"
 
 using namespace Qt::StringLiterals;
 

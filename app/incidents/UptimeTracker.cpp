@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/UptimeTracker.h"
 
-#include "health/activities/ActivityStates.h"
+#include "health/wording/summary/ActivityStates.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 
 #include "base/PlainText.h"
 #include "cluster/ProductProfile.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "logs/LogEvidence.h"
 #include "logs/LogPattern.h"
 #include "logs/LogRoutes.h"

@@ -3,8 +3,8 @@
 #include "logs/LogEvidence.h"
 
 #include "base/PlainText.h"
-#include "health/parts/PartKind.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
+#include "health/model/PartKind.h"
 #include "logs/LogPattern.h"
 #include "redaction/Redaction.h"
 

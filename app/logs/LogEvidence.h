@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/Evidence.h"
+#include "health/model/Evidence.h"
 #include "logs/LogIndex.h"
 
 namespace rollcall {

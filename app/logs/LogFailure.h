@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/catalogue/KnownCauses.h"
-#include "health/catalogue/LogAxes.h"
+#include "health/model/KnownCauses.h"
+#include "health/model/LogAxes.h"
 #include "logs/LogLine.h"
 #include "logs/TextMatcher.h"
 

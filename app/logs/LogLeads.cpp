@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/LogLeads.h"
-#include "health/parts/PartSubject.h"
+#include "health/model/PartSubject.h"
 
 #include "base/PlainText.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "logs/LogEvidence.h"
 #include "logs/LogJoining.h"
 #include "logs/LogPattern.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/LogQuotes.h"
 
-#include "health/parts/LoggedParts.h"
+#include "health/model/LoggedParts.h"
 #include "logs/LogEvidence.h"
 #include "logs/LogPattern.h"
 #include "logs/LogTime.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/ServerQuote.h"
+#include "health/model/ServerQuote.h"
 #include "logs/LogIndex.h"
 
 #include <QJsonObject>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/LogRecovery.h"
 
-#include "health/parts/PartKind.h"
+#include "health/model/PartKind.h"
 #include "logs/LogEvidence.h"
 #include "logs/LogPattern.h"
 #include "logs/LogTime.h"

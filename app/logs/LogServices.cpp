@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/LogServices.h"
 
-#include "health/catalogue/KnownCauses.h"
+#include "health/model/KnownCauses.h"
 #include "logs/TextMatcher.h"
 
 #include <QJsonArray>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
-#include "health/tracking/ApiTraffic.h"
+#include "health/model/ApiTraffic.h"
 #include "net/Hanging.h"
 #include "products/Common.h"
 #include "products/ProbeBuilder.h"

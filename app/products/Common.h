@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/state/Observation.h"
+#include "health/model/Observation.h"
 #include "probe/ProbeSpec.h"
 #include "products/Product.h"
 

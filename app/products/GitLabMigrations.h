@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/TargetFacts.h"
+#include "health/model/TargetFacts.h"
 #include "products/ProbeBuilder.h"
 
 #include <QJsonArray>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/activities/Activity.h"
+#include "health/model/Activity.h"
 #include "products/PrometheusText.h"
 #include "products/RequestCounters.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 #include "products/Common.h"
 #include "products/ProbeBuilder.h"
 #include "products/Product.h"

@@ -3,9 +3,9 @@
 #include "products/PostgresStatus.h"
 
 #include "base/JsonReading.h"
-#include "health/state/ConnectionLimits.h"
-#include "health/state/Databases.h"
-#include "health/state/Replication.h"
+#include "health/model/ConnectionLimits.h"
+#include "health/model/Databases.h"
+#include "health/model/Replication.h"
 #include "products/GitLabMigrations.h"
 #include <QRegularExpression>
 

@@ -4,8 +4,8 @@
 
 #include "base/Secret.h"
 #include "cluster/ClusterFile.h"
-#include "health/state/Observation.h"
-#include "health/state/TargetFacts.h"
+#include "health/model/Observation.h"
+#include "health/model/TargetFacts.h"
 #include "probe/CollectOffer.h"
 #include "probe/ProbeResult.h"
 #include "probe/ProbeSpec.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ProductProfile.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 #include "products/Canary.h"
 #include "products/CustomProbes.h"
 #include "products/ProbeBuilder.h"

@@ -4,7 +4,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 #include "health/tracking/ProxyDistribution.h"
 #include "products/Common.h"
 

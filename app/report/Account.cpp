@@ -4,8 +4,8 @@
 
 #include "base/Utc.h"
 #include "diagnosis/Report.h"
-#include "health/activities/ActivityStates.h"
 #include "health/wording/Phrases.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "incidents/IncidentFinding.h"
 #include "incidents/IncidentStory.h"
 #include "redaction/PeopleFilter.h"

@@ -3,7 +3,7 @@
 #include "report/FormerCases.h"
 
 #include "base/Utc.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 
 namespace rollcall {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "diagnosis/UserImpact.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "history/samples/Series.h"
 #include "incidents/Incident.h"
 #include "incidents/UptimeSpan.h"

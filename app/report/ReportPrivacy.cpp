@@ -4,7 +4,7 @@
 
 #include "diagnosis/KnownServers.h"
 #include "document/ReportWriter.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "redaction/PeopleFilter.h"
 #include "redaction/Redaction.h"
 #include "redaction/ServerNames.h"

@@ -3,7 +3,7 @@
 #include "setup/CanaryConnectionTest.h"
 
 #include "base/PlainText.h"
-#include "health/OwnRequests.h"
+#include "health/model/OwnRequests.h"
 #include "products/Canary.h"
 #include "trust/Agreements.h"
 #include "trust/SecretGate.h"

@@ -4,7 +4,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "gossip/MembershipQuery.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "products/Product.h"
 
 #include <QHostAddress>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/state/DatabaseFact.h"
+#include "health/model/DatabaseFact.h"
 
 namespace rollcall {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/Observation.h"
+#include "health/model/Observation.h"
 #include "products/Product.h"
 #include "redaction/Redaction.h"
 

@@ -3,8 +3,8 @@
 #include "watch/DoubtLooks.h"
 
 #include "cluster/RuleSettings.h"
-#include "health/activities/Doubts.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
+#include "health/wording/summary/Doubts.h"
 
 #include <algorithm>
 

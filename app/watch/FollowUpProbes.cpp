@@ -4,9 +4,9 @@
 
 #include "cluster/RuleSettings.h"
 #include "diagnosis/Diagnosis.h"
-#include "health/Healthy.h"
-#include "health/activities/Doubts.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
+#include "health/model/Healthy.h"
+#include "health/wording/summary/Doubts.h"
 #include "products/Upstream.h"
 #include "watch/TimeSlice.h"
 

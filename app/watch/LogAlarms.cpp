@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/LogAlarms.h"
 
-#include "health/parts/LoggedParts.h"
-#include "health/parts/PartSubject.h"
-#include "health/tracking/WorkInProgress.h"
+#include "health/model/LoggedParts.h"
+#include "health/model/PartSubject.h"
+#include "health/model/WorkInProgress.h"
 #include "logs/LogJudge.h"
 #include "logs/LogQuotes.h"
 #include "logs/LogTime.h"

@@ -4,8 +4,8 @@
 
 #include "cluster/RuleSettings.h"
 #include "diagnosis/UserImpact.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartSubject.h"
+#include "health/model/Entry.h"
+#include "health/model/PartSubject.h"
 #include "platform/BackgroundTask.h"
 #include "watch/TailFacts.h"
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/LogWitness.h"
 
-#include "health/activities/Activity.h"
-#include "health/parts/LoggedParts.h"
-#include "health/parts/PartSubject.h"
+#include "health/model/Activity.h"
+#include "health/model/LoggedParts.h"
+#include "health/model/PartSubject.h"
 #include "logs/LogEvidence.h"
 #include "logs/LogRecovery.h"
 #include "logs/LogTime.h"

@@ -6,9 +6,9 @@
 #include "diagnosis/ProblemTracker.h"
 #include "diagnosis/SettledTargets.h"
 #include "diagnosis/VerdictDate.h"
-#include "health/Evaluator.h"
-#include "health/StateBuilder.h"
-#include "health/state/ClusterState.h"
+#include "health/findings/Evaluator.h"
+#include "health/findings/StateBuilder.h"
+#include "health/model/ClusterState.h"
 
 #include <functional>
 #include <generator>

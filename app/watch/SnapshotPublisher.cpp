@@ -4,7 +4,7 @@
 
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/SharedWork.h"
-#include "health/state/Judgement.h"
+#include "health/wording/summary/Judgement.h"
 #include "incidents/IncidentTracker.h"
 #include "watch/TimeSlice.h"
 

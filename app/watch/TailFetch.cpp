@@ -3,7 +3,7 @@
 #include "watch/TailFetch.h"
 
 #include "base/PlainText.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 #include "logs/LogAnswer.h"
 #include "logs/LogIndexer.h"
 #include "logs/LogSplitter.h"

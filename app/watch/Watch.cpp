@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/Watch.h"
 
-#include "health/activities/Doubts.h"
+#include "health/wording/summary/Doubts.h"
 #include "watch/LogTails.h"
 #include "watch/WatchBundleSource.h"
 #include "watch/WatchPrivate.h"

@@ -5,7 +5,7 @@
 #include "base/Clock.h"
 #include "cluster/ClusterFile.h"
 #include "guide/procedure/ApiRequest.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "history/WatchObserver.h"
 #include "net/HttpClient.h"
 #include "net/WebSocket.h"

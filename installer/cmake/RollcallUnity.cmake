@@ -6,7 +6,7 @@ set(ROLLCALL_UNITY_SIZE 64)
 # a header of a neighbour declares too.
 set(ROLLCALL_COMPILED_ALONE
     app/commands/ReplayCommand.cpp
-    app/health/state/Coverage.cpp
+    app/health/wording/summary/Coverage.cpp
     tests/live/commands/TypedInputTest.cpp
     tests/unit/demo/MessagingTest.cpp
     tests/unit/health/StateTypesTest.cpp

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 #include <utility>
 #include <vector>

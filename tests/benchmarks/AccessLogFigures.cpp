@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
 #include "cluster/ExtraSettings.h"
-#include "health/activities/AccessRound.h"
+#include "health/model/AccessRound.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
 #include "watch/access/AccessLogReader.h"

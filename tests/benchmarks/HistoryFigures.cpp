@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "health/activities/Activity.h"
+#include "health/model/Activity.h"
 #include "history/ClusterHistory.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentStore.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
 #include "Nginx.h"
-#include "health/activities/ActivityStates.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "platform/SystemClock.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"

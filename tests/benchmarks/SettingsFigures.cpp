@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
 #include "diagnosis/EventDetector.h"
-#include "health/ConfigDifference.h"
+#include "health/model/ConfigDifference.h"
 #include "history/StoredReadings.h"
 #include "products/mattermost/Mattermost.h"
 #include "support/Places.h"

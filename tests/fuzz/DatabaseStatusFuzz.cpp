@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/Fuzzing.h"
 #include "guide/plan/Failover.h"
-#include "health/state/Blockages.h"
-#include "health/state/Databases.h"
+#include "health/model/Blockages.h"
+#include "health/model/Databases.h"
 #include "products/PostgresStatus.h"
 #include "products/mattermost/Mattermost.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/Pods.h"
 #include "fuzz/Fuzzing.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 #include "kube/PodProxy.h"
 #include "kube/Selector.h"
 #include "kube/Summary.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/activities/Doubts.h"
+#include "health/wording/summary/Doubts.h"
 #include "logs/access/AccessTally.h"
 
 namespace rollcall::test {

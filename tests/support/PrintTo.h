@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Ids.h"
-#include "health/state/Finding.h"
+#include "health/model/Finding.h"
 
 #include <QByteArray>
 #include <QString>

@@ -7,7 +7,7 @@
 
 // File by file, a change to one of these would rebuild all tests.
 #ifndef ROLLCALL_FILE_BY_FILE
-#include "health/Evaluator.h"
+#include "health/findings/Evaluator.h"
 #include "health/wording/Wording.h"
 #include "history/ClusterHistory.h"
 #include "watch/Watch.h"

@@ -4,7 +4,7 @@
 
 #include "diagnosis/VerdictWording.h"
 #include "document/MarkdownWriter.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/gossip/BeliefPanel.h"
 #include "ui/gossip/MembershipCard.h"

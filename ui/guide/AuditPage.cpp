@@ -3,7 +3,7 @@
 #include "ui/guide/AuditPage.h"
 
 #include "cluster/ProductProfile.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "platform/SavedFile.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/SheetColumn.h"

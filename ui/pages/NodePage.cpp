@@ -4,7 +4,7 @@
 
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/VerdictWording.h"
-#include "health/tracking/WorkInProgress.h"
+#include "health/model/WorkInProgress.h"
 #include "ui/models/Words.h"
 #include "ui/models/node/CopyText.h"
 #include "ui/node/NodeActions.h"

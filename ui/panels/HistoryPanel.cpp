@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/HistoryPanel.h"
 #include "cluster/Roles.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "health/wording/Phrases.h"
 #include "history/ClusterHistory.h"
 #include "platform/BackgroundTask.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/ProblemValues.h"
 #include "cluster/Roles.h"
-#include "health/state/Databases.h"
+#include "health/model/Databases.h"
 #include "health/tracking/BeliefBlocks.h"
 #include "health/wording/Phrases.h"
 #include "ui/models/Words.h"

@@ -3,7 +3,7 @@
 #include "ui/panels/TrendPanel.h"
 
 #include "diagnosis/Diagnosis.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TrendContent.h"
 #include "ui/models/trends/TrendCharts.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "diagnosis/Diagnosis.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "health/wording/Wording.h"
 #include "incidents/Incident.h"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 #include <QByteArray>
 #include <QObject>

@@ -6,7 +6,7 @@
 #include "cluster/ClusterDigest.h"
 #include "cluster/ClusterFile.h"
 #include "diagnosis/ProblemFaults.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "incidents/IncidentJson.h"
 #include "incidents/IncidentStory.h"
 #include "platform/FileLock.h"

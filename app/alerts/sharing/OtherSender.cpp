@@ -5,7 +5,7 @@
 #include "alerts/AlertFiles.h"
 #include "alerts/QueueFile.h"
 #include "diagnosis/ProblemFaults.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "incidents/IncidentJson.h"
 
 #include <QDir>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/AuditInput.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 
 #include <algorithm>
 #include <set>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the database servers tell about the readiness of the cluster.
 #include "audit/AuditInput.h"
-#include "health/state/Databases.h"
+#include "health/model/Databases.h"
 
 namespace rollcall {
 

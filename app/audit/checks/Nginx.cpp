@@ -3,7 +3,7 @@
 #include "audit/AuditInput.h"
 #include "audit/Version.h"
 #include "cluster/Roles.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 
 #include <QJsonArray>
 #include <algorithm>

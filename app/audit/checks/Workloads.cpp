@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What Kubernetes runs besides the pods that are watched.
 #include "audit/AuditInput.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 
 #include <QJsonArray>
 

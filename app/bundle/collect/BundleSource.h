@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Secret.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "probe/CollectOffer.h"
 #include "probe/ProbeResult.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/ConfigComparison.h"
 
-#include "health/ConfigDifference.h"
+#include "health/model/ConfigDifference.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,7 +3,7 @@
 #include "bundle/findings/BundleAccessLogs.h"
 
 #include "document/ReportWriter.h"
-#include "health/activities/AccessEpisodes.h"
+#include "health/tracking/activities/AccessEpisodes.h"
 #include "logs/LogPrefix.h"
 #include "logs/LogSplitter.h"
 #include "logs/LogTime.h"

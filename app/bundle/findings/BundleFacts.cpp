@@ -11,6 +11,7 @@
 #include "bundle/findings/FlatYaml.h"
 #include "bundle/settings/SettingsFile.h"
 
+#include "health/wording/CoverageWording.h"
 #include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
 #include "logs/LogIndexer.h"
@@ -323,7 +324,7 @@ private:
     {
         nodeOf(owner).file = settings;
         m_kept += file.size + 500 * settings.values.size();
-        if (const QString gap = settings.gap(m_facts.phrases()); !gap.isEmpty())
+        if (const QString gap = settingsGap(settings, m_facts.phrases()); !gap.isEmpty())
             m_facts.notes.append(owner + u": "_s + gap);
     }
 

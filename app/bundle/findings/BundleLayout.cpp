@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/BundleLayout.h"
 
-#include "health/state/FileSettings.h"
+#include "health/model/FileSettings.h"
 #include "logs/LogIndexer.h"
 
 #include <QRegularExpression>

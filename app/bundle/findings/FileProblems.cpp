@@ -7,10 +7,10 @@
 #include "diagnosis/Causes.h"
 #include "diagnosis/ProblemSummary.h"
 #include "diagnosis/Report.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartWording.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
+#include "health/model/EvidenceJson.h"
+#include "health/wording/PartWording.h"
 #include "logs/LogRelevance.h"
 
 using namespace Qt::StringLiterals;

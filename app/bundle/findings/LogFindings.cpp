@@ -4,7 +4,7 @@
 
 #include "base/PlainText.h"
 #include "document/ReportWriter.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "logs/LogContext.h"
 #include "logs/LogEvidence.h"
 #include "logs/LogTime.h"

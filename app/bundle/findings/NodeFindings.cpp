@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/FileRules.h"
-#include "health/ConfigDifference.h"
-#include "health/rules/Grouping.h"
-#include "health/rules/JobRule.h"
-#include "health/state/EvidenceJson.h"
+#include "health/findings/Grouping.h"
+#include "health/findings/jobs/JobRule.h"
+#include "health/model/ConfigDifference.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/Phrases.h"
 #include "redaction/Redaction.h"
 #include "stacks/Places.h"

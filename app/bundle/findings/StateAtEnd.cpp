@@ -5,7 +5,7 @@
 #include "base/PlainText.h"
 #include "bundle/findings/Judging.h"
 #include "document/ReportWriter.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "health/wording/Phrases.h"
 #include "logs/LogRoutes.h"
 #include "logs/LogTime.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "bundle/findings/LooseFiles.h"
-#include "health/state/FileSettings.h"
+#include "health/model/FileSettings.h"
 
 class QIODevice;
 

@@ -1,12 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/Examination.h"
-#include "health/activities/AccessRound.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityLedger.h"
-#include "health/activities/ActivityStates.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/AccessRound.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
 #include "health/tracking/UserTraffic.h"
+#include "health/tracking/activities/ActivityLedger.h"
+#include "health/wording/FindingText.h"
+#include "health/wording/summary/ActivityStates.h"
 
 using namespace Qt::StringLiterals;
 

@@ -4,9 +4,9 @@
 #include "cluster/Roles.h"
 #include "diagnosis/checks/Examination.h"
 #include "diagnosis/checks/GoroutineChecks.h"
-#include "health/rules/Starvation.h"
-#include "health/state/Databases.h"
-#include "health/state/RestartRisk.h"
+#include "health/findings/load/Starvation.h"
+#include "health/model/Databases.h"
+#include "health/model/RestartRisk.h"
 #include "health/wording/ChangePhrases.h"
 #include "health/wording/FindingAdvice.h"
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ProductProfile.h"
 #include "diagnosis/checks/Examination.h"
-#include "health/state/ConnectionLimits.h"
-#include "health/state/Databases.h"
+#include "health/model/ConnectionLimits.h"
+#include "health/model/Databases.h"
 
 namespace rollcall {
 

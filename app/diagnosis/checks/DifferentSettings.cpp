@@ -3,8 +3,8 @@
 #include "diagnosis/checks/DifferentSettings.h"
 
 #include "base/MattermostSettings.h"
-#include "health/ConfigDifference.h"
-#include "health/state/FileSettings.h"
+#include "health/model/ConfigDifference.h"
+#include "health/model/FileSettings.h"
 #include "health/wording/Wording.h"
 #include "redaction/Redaction.h"
 #include "redaction/SettingValues.h"

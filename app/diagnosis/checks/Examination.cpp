@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/Examination.h"
-#include "health/catalogue/AdviceContext.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
+#include "health/wording/AdviceContext.h"
 
 namespace rollcall {
 

@@ -4,7 +4,7 @@
 
 #include "diagnosis/checks/Checks.h"
 #include "diagnosis/checks/Leads.h"
-#include "health/catalogue/Steps.h"
+#include "health/model/Steps.h"
 #include "health/wording/Phrases.h"
 
 namespace rollcall {

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/RuleSettings.h"
 #include "diagnosis/checks/Examination.h"
-#include "health/catalogue/HostRows.h"
-#include "health/catalogue/KnownCauses.h"
-#include "health/parts/PartStates.h"
-#include "health/rules/Starvation.h"
+#include "health/findings/load/Starvation.h"
+#include "health/model/HostRows.h"
+#include "health/model/KnownCauses.h"
+#include "health/wording/summary/PartStates.h"
 
 using namespace Qt::StringLiterals;
 

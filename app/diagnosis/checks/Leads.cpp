@@ -3,11 +3,11 @@
 #include "diagnosis/checks/Leads.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
-#include "health/ConfigDifference.h"
-#include "health/catalogue/Entry.h"
-#include "health/parts/PartKind.h"
-#include "health/parts/PartStates.h"
-#include "health/rules/Starvation.h"
+#include "health/findings/load/Starvation.h"
+#include "health/model/ConfigDifference.h"
+#include "health/model/Entry.h"
+#include "health/model/PartKind.h"
+#include "health/wording/summary/PartStates.h"
 
 using namespace Qt::StringLiterals;
 

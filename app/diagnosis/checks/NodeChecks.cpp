@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/DifferentSettings.h"
 #include "diagnosis/checks/Examination.h"
-#include "health/parts/PartSubject.h"
-#include "health/rules/Rules.h"
-#include "health/state/Databases.h"
+#include "health/findings/Rules.h"
+#include "health/model/Databases.h"
+#include "health/model/PartSubject.h"
 #include "health/tracking/UserTraffic.h"
 #include "health/wording/CauseWording.h"
 

@@ -3,7 +3,7 @@
 #include "cluster/Operations.h"
 #include "cluster/Roles.h"
 #include "diagnosis/checks/Examination.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 
 namespace rollcall {
 

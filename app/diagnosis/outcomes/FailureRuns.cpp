@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/outcomes/FailureRuns.h"
 
-#include "health/activities/Activity.h"
+#include "health/model/Activity.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,10 +4,10 @@
 
 #include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
-#include "health/activities/ActivityStates.h"
-#include "health/catalogue/Sources.h"
-#include "health/parts/PartKind.h"
-#include "health/rules/UserPath.h"
+#include "health/findings/proxy/UserPath.h"
+#include "health/model/PartKind.h"
+#include "health/model/Sources.h"
+#include "health/wording/summary/ActivityStates.h"
 
 #include <algorithm>
 #include <set>

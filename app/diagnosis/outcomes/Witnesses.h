@@ -3,8 +3,8 @@
 #pragma once
 
 #include "diagnosis/outcomes/UserOutcome.h"
-#include "health/activities/ActivityLedger.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
+#include "health/tracking/activities/ActivityLedger.h"
 
 namespace rollcall {
 

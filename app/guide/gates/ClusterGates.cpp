@@ -3,7 +3,7 @@
 // What several nodes have to agree on: who is a member, which configuration, which migrations.
 #include "guide/gates/Judging.h"
 #include "guide/gates/OwnSettings.h"
-#include "health/state/RestartRisk.h"
+#include "health/model/RestartRisk.h"
 #include "health/tracking/MemberMatcher.h"
 
 #include <QCoreApplication>

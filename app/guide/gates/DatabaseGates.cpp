@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a failover or a migration asks of the database servers.
 #include "guide/gates/Judging.h"
-#include "health/state/Databases.h"
-#include "health/state/Replication.h"
+#include "health/model/Databases.h"
+#include "health/model/Replication.h"
 #include <cmath>
 
 namespace rollcall::gates {

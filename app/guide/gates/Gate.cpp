@@ -5,7 +5,7 @@
 #include "guide/gates/Judging.h"
 #include "guide/gates/PluginCalls.h"
 #include "guide/soak/Hold.h"
-#include "health/state/Databases.h"
+#include "health/model/Databases.h"
 
 #include <QCoreApplication>
 #include <algorithm>

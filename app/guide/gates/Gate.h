@@ -4,7 +4,7 @@
 
 #include "guide/gates/Proof.h"
 #include "guide/procedure/GuideText.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 #include <map>
 #include <optional>

@@ -5,7 +5,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "guide/gates/Traffic.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 
 #include <QCoreApplication>
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include "guide/gates/Judging.h"
 #include "guide/gates/Stickiness.h"
 #include "guide/gates/Traffic.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 #include "health/tracking/ProxyDistribution.h"
 
 #include <QCoreApplication>

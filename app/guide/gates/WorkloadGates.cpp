@@ -3,7 +3,7 @@
 // What Kubernetes has to report before a step is done.
 #include "cluster/Pods.h"
 #include "guide/gates/Judging.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 
 namespace rollcall::gates {
 

@@ -5,7 +5,7 @@
 #include "guide/plan/PlanWording.h"
 #include "guide/plan/RestoreRules.h"
 #include "guide/procedure/PlanValues.h"
-#include "health/state/Databases.h"
+#include "health/model/Databases.h"
 
 #include <QDir>
 #include <QRegularExpression>

@@ -4,8 +4,8 @@
 
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
-#include "health/state/Databases.h"
-#include "health/state/RestartRisk.h"
+#include "health/model/Databases.h"
+#include "health/model/RestartRisk.h"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 #include "base/NearestWord.h"
 #include "base/PlainText.h"
 #include "guide/procedure/PlanValues.h"
-#include "health/state/Databases.h"
-#include "health/state/Replication.h"
+#include "health/model/Databases.h"
+#include "health/model/Replication.h"
 
 #include <QRegularExpression>
 

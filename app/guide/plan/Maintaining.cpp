@@ -5,8 +5,8 @@
 #include "cluster/Roles.h"
 #include "guide/gates/BackgroundMigrations.h"
 #include "guide/gates/Judging.h"
-#include "health/state/Databases.h"
-#include "health/state/RestartRisk.h"
+#include "health/model/Databases.h"
+#include "health/model/RestartRisk.h"
 
 namespace rollcall {
 

@@ -4,8 +4,8 @@
 
 #include "cluster/Roles.h"
 #include "guide/plan/Maintaining.h"
-#include "health/state/Databases.h"
-#include "health/state/FileSettings.h"
+#include "health/model/Databases.h"
+#include "health/model/FileSettings.h"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 #include "base/Edition.h"
 #include "cluster/Roles.h"
 #include "guide/plan/PackageFacts.h"
-#include "health/state/Databases.h"
-#include "health/state/RestartRisk.h"
+#include "health/model/Databases.h"
+#include "health/model/RestartRisk.h"
 
 #include <QVersionNumber>
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include "diagnosis/HistoryEvent.h"
 #include "guide/plan/Pace.h"
 #include "guide/plan/Plan.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 namespace rollcall {
 

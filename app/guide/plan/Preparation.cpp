@@ -21,9 +21,9 @@
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/FirstStart.h"
 #include "guide/procedure/WantedSettings.h"
-#include "health/state/Balancer.h"
-#include "health/state/RestartRisk.h"
-#include "health/state/Workload.h"
+#include "health/model/Balancer.h"
+#include "health/model/RestartRisk.h"
+#include "health/model/Workload.h"
 #include "health/wording/Phrases.h"
 
 #include <algorithm>

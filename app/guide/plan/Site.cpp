@@ -5,7 +5,7 @@
 #include "audit/RunningInstall.h"
 #include "base/ShellQuoting.h"
 #include "cluster/Roles.h"
-#include "health/state/Databases.h"
+#include "health/model/Databases.h"
 
 #include <QJsonDocument>
 #include <QVersionNumber>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/WorkloadValues.h"
 
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 
 namespace rollcall {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/FirstStart.h"
 
-#include "health/state/Databases.h"
+#include "health/model/Databases.h"
 
 namespace rollcall::firstStart {
 

@@ -3,9 +3,9 @@
 #include "guide/procedure/GuideText.h"
 
 #include "base/JsonReading.h"
-#include "health/catalogue/Regression.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/Phrases.h"
+#include "health/wording/Regression.h"
 
 #include <QJsonArray>
 #include <cmath>

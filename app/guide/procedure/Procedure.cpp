@@ -7,7 +7,7 @@
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/Templates.h"
 #include "guide/soak/Aside.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include <QJsonDocument>
 
 #include <QDir>

@@ -5,7 +5,7 @@
 #include "cluster/ProductProfile.h"
 #include "diagnosis/SettingChanges.h"
 #include "guide/procedure/PlanValues.h"
-#include "health/ConfigDifference.h"
+#include "health/model/ConfigDifference.h"
 
 #include <QJsonDocument>
 #include <QRegularExpression>

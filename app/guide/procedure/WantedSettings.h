@@ -4,7 +4,7 @@
 
 #include "diagnosis/ChangeHistory.h"
 #include "guide/procedure/Procedure.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 /// The values that a change of the configuration is to end with. Each setting is named by a word: `KEY`, or
 /// `KEY=VALUE` if its new value is known.

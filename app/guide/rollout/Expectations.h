@@ -3,7 +3,7 @@
 #pragma once
 
 #include "guide/rollout/RolloutState.h"
-#include "health/state/PlannedWork.h"
+#include "health/model/PlannedWork.h"
 
 namespace rollcall {
 

@@ -5,7 +5,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemFaults.h"
 #include "guide/gates/Gate.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "incidents/Incident.h"
 #include "incidents/IncidentStory.h"
 

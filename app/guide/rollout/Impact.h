@@ -5,7 +5,7 @@
 #include "diagnosis/outcomes/FailureRuns.h"
 #include "diagnosis/outcomes/Witnesses.h"
 #include "guide/procedure/GuideText.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 namespace rollcall {
 

@@ -6,8 +6,8 @@
 #include "guide/procedure/FirstStart.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/Statements.h"
-#include "health/state/Databases.h"
-#include "health/state/Workload.h"
+#include "health/model/Databases.h"
+#include "health/model/Workload.h"
 
 namespace rollcall {
 

@@ -5,8 +5,8 @@
 #include "base/JsonReading.h"
 #include "base/Url.h"
 #include "cluster/RuleSettings.h"
-#include "health/state/EvidenceJson.h"
-#include "health/state/PlannedWorkJson.h"
+#include "health/model/EvidenceJson.h"
+#include "health/model/PlannedWorkJson.h"
 #include "platform/NamedFile.h"
 #include "platform/SavedFile.h"
 

@@ -4,7 +4,7 @@
 
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
-#include "health/state/PlannedWork.h"
+#include "health/model/PlannedWork.h"
 #include "platform/OpenFile.h"
 
 #include <QString>

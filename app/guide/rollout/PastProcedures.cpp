@@ -8,7 +8,7 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/Hold.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 
 #include <QDir>
 

@@ -9,7 +9,7 @@
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/RunProofs.h"
 #include "guide/soak/Hold.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/Phrases.h"
 
 namespace rollcall {

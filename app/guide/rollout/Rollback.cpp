@@ -14,9 +14,9 @@
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/Statements.h"
 #include "guide/soak/Hold.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/state/Databases.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Databases.h"
+#include "health/model/EvidenceJson.h"
 
 #include <QJsonArray>
 #include <algorithm>

@@ -10,7 +10,7 @@
 #include "guide/rollout/ReportOutline.h"
 #include "guide/rollout/StepAdvice.h"
 #include "guide/soak/Hold.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/Phrases.h"
 #include "redaction/CommandOutput.h"
 #include "redaction/PeopleFilter.h"

@@ -8,7 +8,7 @@
 #include "guide/rollout/Standing.h"
 #include "guide/run/Unlocking.h"
 #include "guide/soak/Comparison.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "platform/FileLock.h"
 
 #include <QDir>

@@ -4,7 +4,7 @@
 
 #include "guide/rollout/FormerJournals.h"
 #include "guide/rollout/OwnPlan.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 
 #include <algorithm>
 #include <array>

@@ -6,7 +6,7 @@
 #include "cluster/ClusterDigest.h"
 #include "cluster/ClusterFile.h"
 #include "guide/rollout/OngoingWork.h"
-#include "health/state/PlannedWorkJson.h"
+#include "health/model/PlannedWorkJson.h"
 #include "platform/SavedFile.h"
 
 #include <QDir>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
-#include "health/state/PlannedWork.h"
+#include "health/model/PlannedWork.h"
 
 #include <QJsonArray>
 

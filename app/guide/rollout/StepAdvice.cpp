@@ -12,11 +12,11 @@
 #include "guide/rollout/ServiceStops.h"
 #include "guide/rollout/UnplannedVersion.h"
 #include "guide/soak/Hold.h"
-#include "health/catalogue/AdviceContext.h"
-#include "health/catalogue/SafeCommands.h"
-#include "health/state/RestartRisk.h"
-#include "health/state/SiteShape.h"
+#include "health/model/RestartRisk.h"
+#include "health/model/SiteShape.h"
+#include "health/wording/AdviceContext.h"
 #include "health/wording/CauseWording.h"
+#include "health/wording/SafeCommands.h"
 
 #include <algorithm>
 

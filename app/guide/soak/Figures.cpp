@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/soak/Figures.h"
 
-#include "health/activities/ActivityLedger.h"
+#include "health/tracking/activities/ActivityLedger.h"
 
 #include <QJsonArray>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "guide/soak/Weighing.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 namespace rollcall::soak {
 

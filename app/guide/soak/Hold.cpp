@@ -4,7 +4,7 @@
 
 #include "cluster/Roles.h"
 #include "guide/gates/Judging.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 
 using namespace Qt::StringLiterals;
 

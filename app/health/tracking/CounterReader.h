@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/activities/Activity.h"
-#include "health/state/Observation.h"
+#include "health/model/Activity.h"
+#include "health/model/Observation.h"
 
 #include <map>
 

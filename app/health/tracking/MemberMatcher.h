@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/state/TargetFacts.h"
+#include "health/model/TargetFacts.h"
 #include "health/tracking/MemberElimination.h"
 
 #include <QHash>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/state/ProxyShare.h"
+#include "health/model/ProxyShare.h"
 #include "health/tracking/TargetTracker.h"
 
 #include <QHash>

@@ -3,9 +3,9 @@
 #include "health/tracking/TargetTracker.h"
 
 #include "cluster/RuleSettings.h"
-#include "health/parts/PartUses.h"
-#include "health/state/Databases.h"
-#include "health/state/Replication.h"
+#include "health/model/Databases.h"
+#include "health/model/Replication.h"
+#include "health/tracking/PartUses.h"
 #include "health/tracking/UserTraffic.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 
 #include "base/Boxed.h"
 #include "cluster/ClusterFile.h"
-#include "health/state/TargetFacts.h"
+#include "health/model/TargetFacts.h"
 #include "health/tracking/Climb.h"
 #include "health/tracking/CounterReader.h"
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/wording/CauseWording.h"
 
-#include "health/catalogue/Entry.h"
-#include "health/catalogue/KnownCauses.h"
+#include "health/model/Entry.h"
+#include "health/model/KnownCauses.h"
 #include "health/wording/ChangePhrases.h"
 
 #include <QJsonArray>

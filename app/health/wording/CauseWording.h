@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/catalogue/FindingText.h"
+#include "health/wording/FindingText.h"
 
 namespace rollcall {
 

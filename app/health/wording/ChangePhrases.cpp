@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/wording/ChangePhrases.h"
 
-#include "health/catalogue/AdviceContext.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
+#include "health/wording/AdviceContext.h"
 
 namespace rollcall {
 

@@ -3,10 +3,10 @@
 #include "health/wording/CoverageWording.h"
 
 #include "cluster/ProductProfile.h"
-#include "health/activities/ActivityLedger.h"
-#include "health/state/Coverage.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
+#include "health/tracking/activities/ActivityLedger.h"
 #include "health/wording/Phrases.h"
+#include "health/wording/summary/Coverage.h"
 
 #include <QCoreApplication>
 #include <QJsonObject>
@@ -274,6 +274,28 @@ QJsonArray coverageJson(const ClusterState &state)
         array.append(entry);
     }
     return array;
+}
+
+QString settingsGap(const FileSettings &settings, const Phrases &phrases)
+{
+    if (settings.file.isEmpty() || (settings.isRead && settings.lines.isEmpty()))
+        return {};
+    QStringList numbers;
+    for (const int line : settings.lines)
+        numbers.append(QString::number(line));
+    const char *text = QT_TRANSLATE_NOOP("Wording", "reading {file} needs ssh in the cluster file, and rollcall trust");
+    if (settings.isRead)
+        text = QT_TRANSLATE_NOOP("Wording", "{file} is never run, so these lines were not understood: {lines}");
+    else if (!settings.byHand.isEmpty())
+        text = QT_TRANSLATE_NOOP(
+            "Wording",
+            "reading {file} needs root; give copies to rollcall compare, or allow this without a password: {command}");
+    else if (!settings.reason.isEmpty())
+        text = QT_TRANSLATE_NOOP("Wording", "{file} was not read: {reason}");
+    return phrases.say({text}, {{"file", settings.file},
+                                {"lines", phrases.list(numbers, 30)},
+                                {"command", Wording::plain(settings.byHand, 600)},
+                                {"reason", Wording::plain(settings.reason, 300)}});
 }
 
 } // namespace rollcall

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/Coverage.h"
+#include "health/model/FileSettings.h"
+#include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
+#include "health/wording/summary/Coverage.h"
 
 #include <QJsonArray>
 
@@ -27,5 +29,8 @@ QString accessLogNote(const AccessFact &reading, const Wording &wording);
 
 /// `coverage` of the report.
 QJsonArray coverageJson(const ClusterState &state);
+
+/// What was not read of a node's settings file, and what to do about it. Empty if all was read.
+QString settingsGap(const FileSettings &settings, const Phrases &phrases);
 
 } // namespace rollcall

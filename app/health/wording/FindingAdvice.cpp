@@ -3,11 +3,11 @@
 #include "health/wording/FindingAdvice.h"
 
 #include "cluster/ProductProfile.h"
-#include "health/catalogue/Entry.h"
-#include "health/catalogue/KnownCauses.h"
-#include "health/parts/PartWording.h"
-#include "health/state/RestartRisk.h"
+#include "health/model/Entry.h"
+#include "health/model/KnownCauses.h"
+#include "health/model/RestartRisk.h"
 #include "health/wording/CauseWording.h"
+#include "health/wording/PartWording.h"
 
 #include <QRegularExpression>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/catalogue/Steps.h"
+#include "health/model/Steps.h"
 #include "health/wording/Phrases.h"
 
 namespace rollcall {

@@ -2,16 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/model/Text.h"
 #include "health/wording/Wording.h"
 
 namespace rollcall {
-
-/// A translatable text with named arguments: `{nodes} is down: {reason}`.
-struct Text
-{
-    const char *one = nullptr;  ///< source text for translators; the English singular
-    const char *many = nullptr; ///< English plural; null: same as `one`
-};
 
 struct Argument
 {

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/wording/PlaceWording.h"
-#include "health/activities/Activity.h"
+#include "health/model/Activity.h"
 #include "stacks/PlaceKinds.h"
 
 namespace rollcall {

@@ -5,7 +5,7 @@
 #include "base/PlainText.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
 #include "health/wording/CauseWording.h"
 #include "health/wording/CoverageWording.h"
 #include "health/wording/FindingAdvice.h"

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/catalogue/StepCommand.h"
-#include "health/state/ClusterState.h"
-#include "health/state/DifferentSetting.h"
-#include "health/state/Finding.h"
+#include "health/model/ClusterState.h"
+#include "health/model/DifferentSetting.h"
+#include "health/model/Finding.h"
+#include "health/model/StepCommand.h"
 #include "health/tracking/BeliefBlocks.h"
 
 #include <QString>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/PlannedWork.h"
+#include "health/model/PlannedWork.h"
 #include "health/wording/Phrases.h"
 
 namespace rollcall {

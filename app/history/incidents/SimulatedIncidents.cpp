@@ -7,7 +7,7 @@
 #include "diagnosis/Report.h"
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/outcomes/UserOutcome.h"
-#include "health/activities/Activity.h"
+#include "health/model/Activity.h"
 #include "health/wording/Wording.h"
 
 #include <QJsonObject>

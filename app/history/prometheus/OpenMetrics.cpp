@@ -5,9 +5,9 @@
 #include "base/PlainText.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemFaults.h"
-#include "health/activities/ActivityStates.h"
-#include "health/state/ConnectionLimits.h"
-#include "health/state/Databases.h"
+#include "health/model/ConnectionLimits.h"
+#include "health/model/Databases.h"
+#include "health/wording/summary/ActivityStates.h"
 
 #include <map>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
-#include "health/state/Observation.h"
+#include "health/model/Observation.h"
 #include "probe/ProbeResult.h"
 #include "probe/ProbeSpec.h"
 

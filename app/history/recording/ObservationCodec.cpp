@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/ObservationCodec.h"
 
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/ObservationTexts.h"
 #include "history/CborMap.h"
 #include "history/recording/TlsFaultCodec.h"

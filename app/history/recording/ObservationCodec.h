@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
-#include "health/state/Observation.h"
+#include "health/model/Observation.h"
 
 namespace rollcall {
 

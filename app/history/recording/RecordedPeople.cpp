@@ -3,7 +3,7 @@
 #include "history/recording/RecordedPeople.h"
 
 #include "diagnosis/KnownServers.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "redaction/PeopleFilter.h"
 #include "redaction/RedactionStream.h"
 #include "redaction/ServerNames.h"

@@ -4,8 +4,8 @@
 
 #include "base/OpenSslLifetime.h"
 #include "diagnosis/VerdictWording.h"
-#include "health/state/PlannedWorkJson.h"
-#include "health/tracking/WorkInProgress.h"
+#include "health/model/PlannedWorkJson.h"
+#include "health/model/WorkInProgress.h"
 #include "health/wording/Wording.h"
 #include "history/AgeLimit.h"
 #include "history/recording/ChangeRows.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/samples/ObservationSamples.h"
 
-#include "health/activities/ActivityLedger.h"
-#include "health/activities/ActivityStates.h"
+#include "health/tracking/activities/ActivityLedger.h"
+#include "health/wording/summary/ActivityStates.h"
 
 #include <algorithm>
 #include <cmath>

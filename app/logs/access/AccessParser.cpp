@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/access/AccessParser.h"
 
-#include "health/OwnMark.h"
+#include "health/model/OwnMark.h"
 #include "logs/LogBytes.h"
 #include "logs/LogTime.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/access/AccessRoutes.h"
 
-#include "health/activities/AccessRound.h"
+#include "health/model/AccessRound.h"
 
 #include <QVarLengthArray>
 #include <algorithm>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/activities/AccessRound.h"
+#include "health/model/AccessRound.h"
 #include "logs/access/AccessEntry.h"
 #include "logs/access/AccessRoutes.h"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Secret.h"
-#include "health/state/Observation.h"
+#include "health/model/Observation.h"
 
 #include <QByteArray>
 #include <QString>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/OwnMark.h"
+#include "health/model/OwnMark.h"
 #include "net/HttpClient.h"
 
 #include <functional>

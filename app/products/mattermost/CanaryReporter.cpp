@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/mattermost/CanaryReporter.h"
 
-#include "health/OwnRequests.h"
+#include "health/model/OwnRequests.h"
 #include "products/Common.h"
 #include "products/ProbeBuilder.h"
 #include "products/mattermost/CanaryAnswers.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/parts/PartKind.h"
+#include "health/model/PartKind.h"
 #include "products/MetricFamilies.h"
 #include "products/RequestCounters.h"
 #include "products/mattermost/Mattermost.h"

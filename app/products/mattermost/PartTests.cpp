@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
 #include "cluster/RuleSettings.h"
-#include "health/parts/PartKind.h"
+#include "health/model/PartKind.h"
 #include "products/Common.h"
 #include "products/mattermost/Mattermost.h"
 

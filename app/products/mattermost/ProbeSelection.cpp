@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/mattermost/Mattermost.h"
 
-#include "health/parts/PartUses.h"
+#include "health/tracking/PartUses.h"
 
 #include <algorithm>
 #include <map>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/period/Availability.h"
 
-#include "health/activities/Activity.h"
-#include "health/activities/ActivityStates.h"
+#include "health/model/Activity.h"
 #include "health/wording/Phrases.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "history/samples/SampleLines.h"
 #include "report/Account.h"
 

@@ -5,7 +5,7 @@
 #include "diagnosis/ChangeWording.h"
 #include "document/HtmlWriter.h"
 #include "document/MarkdownWriter.h"
-#include "health/activities/Activity.h"
+#include "health/model/Activity.h"
 #include "redaction/ServerNames.h"
 #include "report/ReportPrivacy.h"
 #include "report/period/PeakLoad.h"

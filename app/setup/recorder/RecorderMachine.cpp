@@ -4,7 +4,7 @@
 
 #include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "host/AccessLogCommands.h"
 #include "net/Ssh.h"
 #include "trust/HostAgreement.h"

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "bundle/BundleFile.h"
-#include "health/state/ClusterState.h"
-#include "health/state/FileSettings.h"
+#include "health/model/ClusterState.h"
+#include "health/model/FileSettings.h"
 
 namespace rollcall {
 

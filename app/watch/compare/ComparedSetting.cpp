@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/compare/ComparedSetting.h"
 #include "base/MattermostSettings.h"
-#include "health/ConfigDifference.h"
+#include "health/model/ConfigDifference.h"
 #include "redaction/SettingValues.h"
 #include <QJsonArray>
 #include <QJsonDocument>

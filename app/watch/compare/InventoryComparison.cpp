@@ -3,7 +3,7 @@
 #include "watch/compare/InventoryComparison.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
-#include "health/ConfigDifference.h"
+#include "health/model/ConfigDifference.h"
 #include "watch/compare/ComparedSetting.h"
 #include <set>
 

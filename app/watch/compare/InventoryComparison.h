@@ -29,7 +29,7 @@ struct InventoryComparison
         Reason reason;
         QStringList nodes;
         QStringList keys;       ///< empty: all of its kind
-        FileSettings file = {}; ///< without values; its gap() says more
+        FileSettings file = {}; ///< without values; settingsGap() says more
     };
 
     std::vector<Difference> differences;

@@ -4,7 +4,7 @@
 #include "base/PlainText.h"
 #include "cluster/RuleSettings.h"
 #include "diagnosis/checks/Leads.h"
-#include "health/parts/PartStates.h"
+#include "health/wording/summary/PartStates.h"
 #include "watch/inspection/InspectionReaders.h"
 #include <QDir>
 

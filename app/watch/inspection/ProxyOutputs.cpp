@@ -7,8 +7,8 @@
 #include "base/Url.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
-#include "health/rules/ValueTable.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
+#include "health/model/ValueTable.h"
 #include "products/ProxyStatistics.h"
 
 using namespace Qt::StringLiterals;

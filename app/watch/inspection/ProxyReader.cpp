@@ -4,7 +4,7 @@
 
 #include "base/PlainText.h"
 #include "cluster/RuleSettings.h"
-#include "health/state/Balancer.h"
+#include "health/model/Balancer.h"
 #include "watch/inspection/ProxyOutputs.h"
 
 using namespace Qt::StringLiterals;

@@ -6,6 +6,7 @@
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
 #include "cluster/RuleSettings.h"
+#include "health/wording/CoverageWording.h"
 #include "health/wording/Phrases.h"
 
 using namespace Qt::StringLiterals;
@@ -63,7 +64,7 @@ QStringList SettingsReader::problems() const
     std::map<QString, QStringList> nodes;
     for (const auto &[node, settings] : m_told) {
         if (!settings.isRead)
-            nodes[settings.gap(Phrases(Wording().language(), nullptr))].append(node);
+            nodes[settingsGap(settings, Phrases(Wording().language(), nullptr))].append(node);
     }
     QStringList lines;
     for (const auto &[gap, names] : nodes)

@@ -3,8 +3,8 @@
 #include "watch/replay/Replay.h"
 
 #include "base/Utc.h"
-#include "health/StateBuilder.h"
-#include "health/state/PlannedWorkJson.h"
+#include "health/findings/StateBuilder.h"
+#include "health/model/PlannedWorkJson.h"
 #include "history/CborMap.h"
 #include "history/recording/AnswerCodec.h"
 #include "history/recording/PackedContent.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/replay/StoredBoard.h"
-#include "health/Healthy.h"
+#include "health/model/Healthy.h"
 
 #include "base/Utc.h"
 #include "history/recording/FlightRecorder.h"

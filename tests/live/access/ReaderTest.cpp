@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real proxies in their default formats, found and read over a real sshd. The watch's own requests and clock are fakes.
 #include "cluster/ExtraSettings.h"
-#include "health/activities/AccessRound.h"
+#include "health/model/AccessRound.h"
 #include "health/wording/CoverageWording.h"
 #include "history/recording/TopicCodec.h"
 #include "support/SshServer.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ProblemWording.h"
-#include "health/parts/PartKind.h"
+#include "health/model/PartKind.h"
 #include "live/faults/CheckedFault.h"
 #include "live/faults/WatchedFault.h"
 #include "support/ClippedText.h"

@@ -5,7 +5,7 @@
 #include "WatchedDemo.h"
 #include "diagnosis/ProblemWording.h"
 #include "guide/plan/UpgradeData.h"
-#include "health/activities/ActivityStates.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "history/ClusterHistory.h"
 #include "history/samples/ObservationSamples.h"
 #include "history/samples/SampleLines.h"

@@ -3,7 +3,7 @@
 // Before 12.1, each node lists the hash of its start, whatever it has loaded since.
 #include "WatchedDemo.h"
 #include "diagnosis/ProblemWording.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "support/PrintTo.h"
 
 #include <gmock/gmock.h>

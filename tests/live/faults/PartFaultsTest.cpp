@@ -4,8 +4,8 @@
 #include "Faults.h"
 #include "WatchedDemo.h"
 #include "diagnosis/ProblemWording.h"
-#include "health/parts/PartKind.h"
-#include "health/parts/PartStates.h"
+#include "health/model/PartKind.h"
+#include "health/wording/summary/PartStates.h"
 #include "incidents/IncidentTracker.h"
 #include "support/PrintTo.h"
 

@@ -9,8 +9,8 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/Rollout.h"
 #include "guide/rollout/SavedGoroutines.h"
-#include "health/state/EvidenceJson.h"
-#include "health/state/PlannedWorkJson.h"
+#include "health/model/EvidenceJson.h"
+#include "health/model/PlannedWorkJson.h"
 #include "ui/models/guide/GuideSections.h"
 #include "watch/replay/Replay.h"
 

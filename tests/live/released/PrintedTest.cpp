@@ -4,7 +4,7 @@
 #include "Shape.h"
 
 #include "commands/CommandLine.h"
-#include "health/state/Finding.h"
+#include "health/model/Finding.h"
 #include "live/commands/Program.h"
 #include "platform/SavedFile.h"
 #include "support/HostileServer.h"

@@ -4,7 +4,7 @@
 // file and no option. Then each job gets its fault, in virtual time.
 #include "commands/DemoConsole.h"
 #include "diagnosis/ProblemWording.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "live/gossip/Namespace.h"
 #include "secrets/SecretVault.h"
 #include "support/GuideMenu.h"

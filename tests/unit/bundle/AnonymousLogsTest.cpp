@@ -4,7 +4,7 @@
 #include "bundle/Staging.h"
 #include "bundle/archive/OpenedFiles.h"
 #include "bundle/findings/Judging.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "logs/LogLine.h"
 #include "redaction/Pseudonyms.h"
 

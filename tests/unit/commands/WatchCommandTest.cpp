@@ -3,7 +3,7 @@
 #include "commands/WatchCommand.h"
 
 #include "base/Utc.h"
-#include "health/Healthy.h"
+#include "health/model/Healthy.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ProductProfile.h"
 #include "diagnosis/ProblemWording.h"
-#include "health/catalogue/KnownCauses.h"
-#include "health/parts/PartStates.h"
-#include "health/parts/PartUses.h"
+#include "health/model/KnownCauses.h"
+#include "health/tracking/PartUses.h"
+#include "health/wording/summary/PartStates.h"
 #include "unit/health/Bench.h"
 
 using namespace Qt::StringLiterals;

@@ -3,7 +3,7 @@
 #include "guide/plan/PlanPage.h"
 #include "guide/procedure/Script.h"
 #include "guide/rollout/Rollback.h"
-#include "health/state/FileSettings.h"
+#include "health/model/FileSettings.h"
 #include "unit/health/Bench.h"
 
 #include <QProcess>

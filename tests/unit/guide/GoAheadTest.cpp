@@ -10,7 +10,7 @@
 #include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
 #include "guide/run/RunListing.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 
 #include <QUuid>
 #include <gmock/gmock.h>

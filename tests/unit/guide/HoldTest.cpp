@@ -8,7 +8,7 @@
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/SoakWording.h"
-#include "health/activities/ActivityLedger.h"
+#include "health/tracking/activities/ActivityLedger.h"
 
 namespace rollcall::test {
 namespace {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/Checks.h"
 #include "guide/plan/Preparation.h"
-#include "health/catalogue/AdviceContext.h"
+#include "health/wording/AdviceContext.h"
 #include "unit/health/Bench.h"
 
 namespace rollcall::test {

@@ -4,7 +4,7 @@
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanOutline.h"
-#include "health/state/PlannedWorkJson.h"
+#include "health/model/PlannedWorkJson.h"
 
 #include <gmock/gmock.h>
 

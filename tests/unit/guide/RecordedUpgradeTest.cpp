@@ -4,8 +4,8 @@
 // nodes, as rolling-upgrade.marks.jsonl has it.
 #include "base/Utc.h"
 #include "guide/gates/Gate.h"
-#include "health/Evaluator.h"
-#include "health/StateBuilder.h"
+#include "health/findings/Evaluator.h"
+#include "health/findings/StateBuilder.h"
 #include "support/PrintTo.h"
 #include "support/StrictMessages.h"
 

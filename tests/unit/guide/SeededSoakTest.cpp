@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Upgrades of three nodes under seeded traffic. tests/README.md describes it.
 #include "guide/soak/Comparison.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "health/tracking/CounterReader.h"
 
 #include <QJsonDocument>

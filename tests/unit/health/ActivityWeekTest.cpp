@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/activities/ActivityLedger.h"
+#include "health/tracking/activities/ActivityLedger.h"
 
 #include <gtest/gtest.h>
 

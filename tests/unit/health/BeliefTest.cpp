@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/state/Belief.h"
+#include "health/model/Belief.h"
 
 #include "Bench.h"
 

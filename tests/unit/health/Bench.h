@@ -9,9 +9,9 @@
 #include "diagnosis/SettledTargets.h"
 #include "diagnosis/VerdictDate.h"
 #include "diagnosis/VerdictWording.h"
-#include "health/Evaluator.h"
-#include "health/StateBuilder.h"
-#include "health/state/EvidenceJson.h"
+#include "health/findings/Evaluator.h"
+#include "health/findings/StateBuilder.h"
+#include "health/model/EvidenceJson.h"
 #include "health/wording/Wording.h"
 #include "support/PrintTo.h"
 

@@ -5,7 +5,8 @@
 #include "cluster/RuleSettings.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/Diagnosis.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/Entry.h"
+#include "health/wording/Phrases.h"
 #include "support/FindingSamples.h"
 #include "support/Places.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/ConfigDifference.h"
+#include "health/model/ConfigDifference.h"
 #include "support/PrintTo.h"
 
 #include <gtest/gtest.h>

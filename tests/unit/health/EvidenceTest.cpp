@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "support/FindingSamples.h"
 
 namespace rollcall::test {

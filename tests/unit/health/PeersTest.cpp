@@ -3,7 +3,7 @@
 #include "Bench.h"
 
 #include "cluster/RuleSettings.h"
-#include "health/catalogue/Sources.h"
+#include "health/model/Sources.h"
 #include "health/tracking/TargetTracker.h"
 
 #include <cmath>

@@ -3,7 +3,7 @@
 // What is done to a cluster on purpose alarms nobody, and hides nothing else.
 #include "Bench.h"
 #include "cluster/RuleSettings.h"
-#include "health/tracking/WorkInProgress.h"
+#include "health/model/WorkInProgress.h"
 
 using namespace rollcall;
 using namespace rollcall::test;

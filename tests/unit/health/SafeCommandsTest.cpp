@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs the suggested commands on files that contain secrets.
-#include "health/catalogue/SafeCommands.h"
+#include "health/wording/SafeCommands.h"
 #include "Bench.h"
 #include "support/FindingSamples.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Before anything else is included: what a snapshot is made of.
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 
 namespace rollcall {
 

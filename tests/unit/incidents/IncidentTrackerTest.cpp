@@ -4,7 +4,7 @@
 
 #include "base/Utc.h"
 #include "cluster/ClusterFile.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "incidents/IncidentJson.h"
 
 #include <QJsonArray>

@@ -3,9 +3,9 @@
 
 #include "cluster/Pods.h"
 #include "guide/procedure/Procedure.h"
-#include "health/rules/Rules.h"
-#include "health/state/PlannedWork.h"
-#include "health/state/Workload.h"
+#include "health/findings/Rules.h"
+#include "health/model/PlannedWork.h"
+#include "health/model/Workload.h"
 #include "health/wording/Wording.h"
 #include "kube/PodProxy.h"
 #include "kube/Summary.h"

@@ -7,7 +7,7 @@
 #include "guide/plan/Preparation.h"
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/Procedure.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 #include "kube/RecheckPolicy.h"
 #include "kube/Selector.h"
 #include "kube/Summary.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WrittenLogs.h"
 #include "bundle/findings/Readme.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "logs/LogFailure.h"
 
 namespace rollcall::test {

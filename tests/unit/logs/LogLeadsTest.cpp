@@ -3,7 +3,7 @@
 
 #include "WrittenLogs.h"
 #include "bundle/archive/OpenedFiles.h"
-#include "health/catalogue/KnownCauses.h"
+#include "health/model/KnownCauses.h"
 #include "logs/LogIndexer.h"
 #include "logs/LogJudge.h"
 

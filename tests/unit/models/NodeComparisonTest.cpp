@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/compare/NodeComparison.h"
 
-#include "health/state/FileSettings.h"
+#include "health/model/FileSettings.h"
 #include "support/NodeConfigs.h"
 #include "support/PrintTo.h"
 #include "ui/models/node/NodeFigures.h"

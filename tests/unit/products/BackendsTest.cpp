@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "health/state/Coverage.h"
+#include "health/wording/summary/Coverage.h"
 #include "products/PostgresStatus.h"
 #include "products/mattermost/Mattermost.h"
 #include "unit/health/Bench.h"

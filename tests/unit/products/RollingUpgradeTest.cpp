@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/Utc.h"
-#include "health/Evaluator.h"
+#include "health/findings/Evaluator.h"
 #include "products/Product.h"
 #include "support/PrintTo.h"
 #include "support/StrictMessages.h"

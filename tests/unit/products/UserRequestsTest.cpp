@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/activities/ActivityStates.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "unit/products/GitLabTest.h"
 
 using namespace rollcall;

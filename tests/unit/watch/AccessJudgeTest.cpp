@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/soak/Comparison.h"
-#include "health/activities/Doubts.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
+#include "health/wording/summary/Doubts.h"
 #include "support/LoggedSite.h"
 #include "watch/DoubtLooks.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who is blamed for a lock in the database, and for how long.
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "products/PostgresStatus.h"
 #include "support/Places.h"
 #include "unit/health/Bench.h"

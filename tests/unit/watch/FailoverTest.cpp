@@ -6,7 +6,7 @@
 #include "diagnosis/ChangeWording.h"
 #include "diagnosis/EventDetector.h"
 #include "guide/gates/Gate.h"
-#include "health/state/Coverage.h"
+#include "health/wording/summary/Coverage.h"
 #include "products/PostgresStatus.h"
 #include "unit/health/Bench.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What pods that come and go excuse, and what they do not.
 #include "cluster/Pods.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 #include "unit/health/Bench.h"
 
 namespace rollcall::test {

@@ -4,7 +4,7 @@
 #include "Cluster.h"
 #include "cluster/RuleSettings.h"
 #include "diagnosis/VerdictWording.h"
-#include "health/StateBuilder.h"
+#include "health/findings/StateBuilder.h"
 #include "health/wording/Wording.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/recording/PackedContent.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/rules/ValueTable.h"
+#include "health/model/ValueTable.h"
 #include "bundle/findings/Judging.h"
-#include "health/state/Workload.h"
+#include "health/model/Workload.h"
 #include "kube/Summary.h"
 #include "products/mattermost/Mattermost.h"
 #include "unit/audit/AuditScenario.h"

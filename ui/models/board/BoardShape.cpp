@@ -3,7 +3,7 @@
 #include "ui/models/board/BoardShape.h"
 
 #include "cluster/Roles.h"
-#include "health/state/Databases.h"
+#include "health/model/Databases.h"
 #include "health/tracking/BeliefBlocks.h"
 #include "ui/models/board/BoardModel.h"
 

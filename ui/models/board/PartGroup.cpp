@@ -4,8 +4,8 @@
 
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/checks/GoroutineChecks.h"
-#include "health/parts/PartKind.h"
-#include "health/parts/PartSubject.h"
+#include "health/model/PartKind.h"
+#include "health/model/PartSubject.h"
 #include "ui/models/Words.h"
 
 using namespace Qt::StringLiterals;

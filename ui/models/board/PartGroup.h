@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/parts/PartStates.h"
+#include "health/wording/summary/PartStates.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 #include "ui/models/board/UsersModel.h"
 
 #include "diagnosis/UserImpact.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "health/wording/CoverageWording.h"
 #include "health/wording/Phrases.h"
 #include "history/samples/ObservationSamples.h"

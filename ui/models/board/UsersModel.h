@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/activities/ActivityStates.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "ui/models/OpenClusters.h"
 #include "ui/models/TextTable.h"
 

@@ -7,7 +7,7 @@
 #include "cluster/Roles.h"
 #include "guide/plan/PluginSearch.h"
 #include "guide/run/KeptFetch.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/Words.h"
 #include "ui/models/guide/GuideWords.h"

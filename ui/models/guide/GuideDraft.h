@@ -7,7 +7,7 @@
 #include "guide/plan/PlanOutline.h"
 #include "guide/plan/Preparation.h"
 #include "guide/procedure/Procedure.h"
-#include "health/state/ClusterState.h"
+#include "health/model/ClusterState.h"
 #include "ui/models/guide/GuideSheet.h"
 
 #include <QObject>

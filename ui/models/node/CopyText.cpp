@@ -3,7 +3,7 @@
 #include "ui/models/node/CopyText.h"
 
 #include "document/MarkdownWriter.h"
-#include "health/state/EvidenceJson.h"
+#include "health/model/EvidenceJson.h"
 #include "redaction/Redaction.h"
 #include "ui/models/Words.h"
 

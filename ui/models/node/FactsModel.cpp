@@ -3,9 +3,9 @@
 #include "ui/models/node/FactsModel.h"
 
 #include "base/Utc.h"
-#include "health/state/Balancer.h"
-#include "health/state/ClusterState.h"
-#include "health/state/Databases.h"
+#include "health/model/Balancer.h"
+#include "health/model/ClusterState.h"
+#include "health/model/Databases.h"
 #include "health/tracking/MemberMatcher.h"
 #include "ui/models/Words.h"
 

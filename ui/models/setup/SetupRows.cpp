@@ -6,9 +6,9 @@
 #include "cluster/ExtraSettings.h"
 #include "cluster/ProductProfile.h"
 #include "cluster/Roles.h"
-#include "health/state/Coverage.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "health/wording/CoverageWording.h"
+#include "health/wording/summary/Coverage.h"
 #include "ui/models/Words.h"
 
 using namespace Qt::StringLiterals;

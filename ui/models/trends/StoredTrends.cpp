@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/trends/StoredTrends.h"
 
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "history/samples/ObservationSamples.h"
 
 namespace rollcall {

@@ -3,10 +3,10 @@
 #include "ui/models/trends/TrendCharts.h"
 
 #include "diagnosis/ChangeWording.h"
-#include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityStates.h"
-#include "health/catalogue/Entry.h"
+#include "health/model/ActivityCauses.h"
+#include "health/model/Entry.h"
 #include "health/wording/Phrases.h"
+#include "health/wording/summary/ActivityStates.h"
 #include "history/samples/ObservationSamples.h"
 #include "ui/models/Words.h"
 

@@ -5,7 +5,7 @@
 #include "base/TypedText.h"
 #include "cluster/ContainerCommands.h"
 #include "cluster/ProductProfile.h"
-#include "health/state/SiteShape.h"
+#include "health/model/SiteShape.h"
 #include "secrets/TypedSecret.h"
 #include "setup/AccessHelp.h"
 #include "trust/AgreementWording.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/page/SetupPage.h"
 
-#include "health/state/Coverage.h"
 #include "health/wording/CoverageWording.h"
+#include "health/wording/summary/Coverage.h"
 #include "ui/alerts/ChannelSettings.h"
 #include "ui/models/Words.h"
 #include "ui/setup/page/HostsForm.h"
