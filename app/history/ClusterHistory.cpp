@@ -57,7 +57,7 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
         m_saved = content.open;
         m_book->restore(std::move(content.open), content.nextId, content.last);
         m_book->setMaintenance(std::move(content.maintenance));
-        Q_EMIT incidentsChanged({});
+        Q_EMIT incidentsChanged();
         Q_EMIT maintenanceChanged();
         if (!m_leftBehind.isEmpty())
             Q_EMIT troublesChanged();
@@ -319,53 +319,33 @@ void ClusterHistory::adopt(IncidentStore::Content content, bool wasFollowing)
     const auto outline = [](const Incident &each) {
         return std::tie(each.id, each.code, each.severity, each.acknowledgement);
     };
-    const bool isNews =
+    bool isNews =
         content.nextId != m_book->nextId() || !std::ranges::equal(content.open, m_followed, {}, outline, outline);
     m_followed = content.open;
-    std::vector<IncidentChange> changes;
     if (wasFollowing && m_isWatching) {
         const std::vector<Incident> before = m_book->open();
         m_book->align(content.open, content.nextId);
-        for (const Incident &own : m_book->open()) {
-            if (std::ranges::count(before, own.id, &Incident::id) == 0)
-                changes.push_back({IncidentChange::Kind::Changed, own});
-        }
+        isNews = isNews || !std::ranges::equal(before, m_book->open(), {}, &Incident::id, &Incident::id);
     }
     keepOwnEdits(content, wasFollowing);
     // A running watch keeps tracking while another one writes, which may hang or see less.
     if (m_isWatching && m_turn == Turn::Other) {
-        if (isNews || !changes.empty())
-            Q_EMIT incidentsChanged(changes);
+        if (isNews)
+            Q_EMIT incidentsChanged();
     } else if (!wasFollowing || m_isWatching) {
-        for (Incident &closed : wasFollowing ? m_book->dropClosed(content.open) : std::vector<Incident>()) {
-            closed.closedAt = utc();
-            changes.push_back({IncidentChange::Kind::Closed, std::move(closed)});
-        }
+        if (wasFollowing)
+            m_book->dropClosed(content.open);
         m_book->restore(std::move(content.open), content.nextId, content.last);
-        Q_EMIT incidentsChanged(changes);
+        Q_EMIT incidentsChanged();
     } else if (content.open != m_book->open() || content.nextId > m_book->nextId()) {
-        replaceOpen(std::move(content.open), content.nextId, {});
+        replaceOpen(std::move(content.open), content.nextId);
     }
 }
 
-/// Announces only what concerns the present: the end of what was open here, and fetched incidents that still last.
-void ClusterHistory::replaceOpen(std::vector<Incident> open, qint64 nextId, const std::vector<Incident> &fetched)
+void ClusterHistory::replaceOpen(std::vector<Incident> open, qint64 nextId)
 {
-    std::vector<IncidentChange> changes;
-    const std::vector<Incident> before = m_book->open();
-    for (Incident incident : before) {
-        if (std::ranges::count(open, incident.id, &Incident::id) > 0)
-            continue;
-        const auto known = std::ranges::find(fetched, incident.id, &Incident::id);
-        incident.closedAt = known == fetched.end() ? utc() : known->closedAt;
-        changes.push_back({IncidentChange::Kind::Closed, std::move(incident)});
-    }
-    for (const Incident &incident : fetched) {
-        if (incident.isOpen() && std::ranges::count(before, incident.id, &Incident::id) == 0)
-            changes.push_back({IncidentChange::Kind::Opened, incident});
-    }
     m_book->replace(std::move(open), nextId);
-    Q_EMIT incidentsChanged(changes);
+    Q_EMIT incidentsChanged();
 }
 
 bool ClusterHistory::canFill() const
@@ -394,7 +374,7 @@ Job ClusterHistory::fill(const QString &recorder, HistoryExcerpt excerpt, std::f
     };
     const auto finish = [this, reply](bool isDone) {
         Q_EMIT m_samples->backfilled();
-        Q_EMIT incidentsChanged({});
+        Q_EMIT incidentsChanged();
         reply.deliver(isDone);
     };
     const auto mark = then([=, this] {
@@ -418,7 +398,7 @@ void ClusterHistory::fillIncidents(const std::shared_ptr<const HistoryExcerpt> &
         own.insert(own.end(), open.begin(), open.end());
         MergedIncidents merged = mergeIncidents(own, m_book->nextId(), *excerpt);
         job.await(m_incidents.replace(merged.changed, merged.removed, done));
-        replaceOpen(std::move(merged.open), merged.nextId, merged.changed);
+        replaceOpen(std::move(merged.open), merged.nextId);
     };
     qint64 from = excerpt->now;
     for (const Incident &incident : excerpt->incidents)
@@ -454,7 +434,11 @@ void ClusterHistory::apply(const std::vector<IncidentChange> &changes)
     }
     if (!m_takingOver.isRunning() && !isFollowing()) // while taking over, all incidents are written at the end
         m_incidents.write(std::move(incidents));
-    Q_EMIT incidentsChanged(changes);
+    Q_EMIT incidentsChanged();
+    for (const IncidentChange &change : changes) {
+        if (change.kind == IncidentChange::Kind::Acknowledged)
+            Q_EMIT acknowledged(change.incident);
+    }
 }
 
 void ClusterHistory::acknowledge(qint64 id, const Acknowledgement &acknowledgement)

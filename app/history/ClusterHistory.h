@@ -88,8 +88,10 @@ public:
     void remembered(const GoroutineTracker &past, const QDateTime &utc, const QString &target) override;
 
 Q_SIGNALS:
-    /// Changes caused by a snapshot or by a person. Emitted after they have been written.
-    void incidentsChanged(const std::vector<rollcall::IncidentChange> &changes);
+    /// By a snapshot, a person or another watch. Emitted after the changes have been written.
+    void incidentsChanged();
+    /// A person acknowledged it here, or took that back. It may be one that only another watch sees.
+    void acknowledged(const rollcall::Incident &incident);
     void maintenanceChanged();
     void troublesChanged();
     /// The cluster is seen for the first time, or again after a gap.
@@ -106,7 +108,7 @@ private:
     void takeOver();
     void adopt(IncidentStore::Content content, bool wasFollowing);
     void keepOwnEdits(IncidentStore::Content &content, bool wasFollowing);
-    void replaceOpen(std::vector<Incident> open, qint64 nextId, const std::vector<Incident> &fetched);
+    void replaceOpen(std::vector<Incident> open, qint64 nextId);
     void fillIncidents(const std::shared_ptr<const HistoryExcerpt> &excerpt, const Job::Link &job,
                        const std::function<void(bool &&)> &done);
     void noticeClock(const QDateTime &utc);

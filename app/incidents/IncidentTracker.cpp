@@ -170,17 +170,12 @@ void IncidentTracker::align(const std::vector<Incident> &open, qint64 nextId)
     }
 }
 
-std::vector<Incident> IncidentTracker::dropClosed(const std::vector<Incident> &open)
+void IncidentTracker::dropClosed(const std::vector<Incident> &open)
 {
-    std::vector<Incident> closed;
     m_tracks.remove_if([&](const IncidentTrack &own) {
         const qint64 id = own.incident.id;
-        if (!isListed(own) || id >= m_nextId || std::ranges::contains(open, id, &Incident::id))
-            return false;
-        closed.push_back(own.incident);
-        return true;
+        return isListed(own) && id < m_nextId && !std::ranges::contains(open, id, &Incident::id);
     });
-    return closed;
 }
 
 const IncidentTrack &IncidentTracker::continuationOf(const Incident &told)

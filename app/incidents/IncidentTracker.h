@@ -23,8 +23,8 @@ public:
     void setFollowing(bool isFollowing);
     /// Takes ids and starts from that watch.
     void align(const std::vector<Incident> &open, qint64 nextId);
-    /// Before going on from that watch: drops those that it has closed, and returns them.
-    std::vector<Incident> dropClosed(const std::vector<Incident> &open);
+    /// Before going on from that watch: drops those that it has closed.
+    void dropClosed(const std::vector<Incident> &open);
     /// The same for two watches' incidents of one fault.
     static QString identityOf(const Incident &incident);
 

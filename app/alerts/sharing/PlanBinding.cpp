@@ -20,12 +20,9 @@ PlanBinding::PlanBinding(SharedPlans &plans, IncidentTracker &incidents, Cluster
     connect(history, &ClusterHistory::incidentsChanged, this, &PlanBinding::align, Qt::QueuedConnection);
     connect(history, &ClusterHistory::maintenanceChanged, this, &PlanBinding::align);
     // An incident that only the service sees is not among the open ones here.
-    connect(history, &ClusterHistory::incidentsChanged, this, [this](const std::vector<IncidentChange> &changes) {
-        for (const IncidentChange &each : changes) {
-            if (each.kind == IncidentChange::Kind::Acknowledged &&
-                std::ranges::count(m_history->openIncidents(), each.incident.id, &Incident::id) == 0)
-                m_plans.add(AlertSilences{{}, {each.incident}});
-        }
+    connect(history, &ClusterHistory::acknowledged, this, [this](const Incident &incident) {
+        if (!std::ranges::contains(m_history->openIncidents(), incident.id, &Incident::id))
+            m_plans.add(AlertSilences{{}, {incident}});
     });
 }
 
