@@ -19,7 +19,6 @@
 #include "health/wording/summary/ActivityStates.h"
 #include "health/wording/summary/Doubts.h"
 #include <algorithm>
-#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -28,8 +27,6 @@ namespace rollcall {
 namespace {
 
 using ImpactLevel = UserImpact::Level;
-
-constexpr std::array ImpactNames{"unknown"_L1, "none"_L1, "degraded"_L1, "outage"_L1};
 
 /// Whether users may suffer from it in a way that the nodes' counters do not show.
 bool escapesCounters(const Finding &finding)
@@ -208,6 +205,7 @@ private:
         m_counting = m_serving - m_away;
         m_isFromLog = true;
         for (const WayReading &each : log.ways) {
+            m_loggedSuccess = std::max(m_loggedSuccess, each.lastSuccess);
             if (each.perMinute == 0 && each.workedAt < m_state.at - std::chrono::minutes(5))
                 continue;
             m_requests.count += each.recent.count();
@@ -432,6 +430,13 @@ private:
                            : QT_TRANSLATE_NOOP("Wording",
                                                "No rise in failed requests was seen, but users may still be affected."),
                        share());
+        // Requests that cannot arrive are in no log. Two minutes allow for a log that is written and read late.
+        const auto lull = std::chrono::floor<Milliseconds>(m_state.at - m_loggedSuccess.value_or(m_state.at));
+        if (lull > std::chrono::minutes(2) + m_state.file->interval)
+            return {ImpactLevel::Unknown, share(),
+                    m_phrases.say({QT_TRANSLATE_NOOP("Wording", "The impact on users is unknown: the access log shows "
+                                                                "their last success {time} ago.")},
+                                  {{"time", m_phrases.duration(lull)}})};
         return say(
             ImpactLevel::None,
             isCounted && m_isFromLog
@@ -454,7 +459,8 @@ private:
     std::vector<Finding> m_findings;
     const Phrases m_phrases;
     UserRequests m_requests;
-    TimePoint m_awayAt = TimePoint::min(); ///< of the node that went last
+    TimePoint m_awayAt = TimePoint::min();    ///< of the node that went last
+    std::optional<TimePoint> m_loggedSuccess; ///< the last one
     bool m_isAnyHigh = false;
     bool m_isFromLog = false; ///< `m_requests`, which then lacks the routes of no activity
     bool m_mayLoseRequests = false;
@@ -571,24 +577,6 @@ bool isForecast(const Finding &finding)
 bool isOfFailedRequests(Code code)
 {
     return Codes{Code::ActivityFailing, Code::ErrorsHigh, Code::ErrorsAbovePeers, Code::ProxyError}.contains(code);
-}
-
-QJsonObject toJson(const UserImpact &impact)
-{
-    return {{u"level"_s, ImpactNames[std::size_t(impact.level)]},
-            {u"failedShare"_s,
-             impact.failedShare ? QJsonValue(std::round(*impact.failedShare * 1000) / 1000) : QJsonValue()},
-            {u"text"_s, impact.text},
-            {u"activities"_s, impact.activities}};
-}
-
-UserImpact userImpactFrom(const QJsonObject &json)
-{
-    const auto *const name = std::find(ImpactNames.begin(), ImpactNames.end(), json.value("level"_L1).toString());
-    const QJsonValue share = json.value("failedShare"_L1);
-    return {name == ImpactNames.end() ? ImpactLevel::Unknown : ImpactLevel(name - ImpactNames.begin()),
-            share.isDouble() ? std::optional(share.toDouble()) : std::nullopt,
-            Wording::plain(json.value("text"_L1).toString(), 400), json.value("activities"_L1).toArray()};
 }
 
 } // namespace rollcall

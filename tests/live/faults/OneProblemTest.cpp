@@ -86,7 +86,7 @@ TEST(OneProblemOfAll, ARejectedTokenIsToBeReplaced)
     ASSERT_TRUE(watched.runUntil(
         2min, [&] { return problemsOf(watched.state()).value(0).startsWith(u"auth.rejected: node1 node2 node3"); }));
     const ProblemStory story = storyOf(watched.state(), diagnosisOf(watched.state())->problems.front());
-    EXPECT_TRUE(story.advice.at(0).text.contains(u"create a new token"));
+    EXPECT_TRUE(story.advice.at(0).text.contains(u"whether the token is still active"));
 }
 
 TEST(OneProblemOfAll, ACheckPassesWhatIsHarmless)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/UserImpact.h"
 #include "health/tracking/UserTraffic.h"
+#include "health/tracking/activities/ActivityLedger.h"
 #include "unit/health/Bench.h"
 
 using namespace Qt::StringLiterals;
@@ -53,6 +54,26 @@ TEST_F(FailedRequests, AFaultOfAllNodesAlikeIsAnOutageAtTheNextReading)
         R"({"failedShare":0.64,"level":"outage","text":"Users get errors: 960 of the last 1500 requests failed."})");
     round(500);
     EXPECT_EQ(bench.findings(), QStringList());
+}
+
+TEST_F(FailedRequests, UsersAreServedOnlyWhileTheAccessLogShowsSuccesses)
+{
+    bench.elapsed += 1h;
+    bench.pingAll();
+    const auto impactAfter = [this](Milliseconds lull) {
+        ClusterState state = *bench.state();
+        WayReading reading;
+        reading.way = &activityWays().front();
+        reading.recent.worked = reading.perMinute = 100;
+        reading.lastSuccess = state.at - lull;
+        auto readings = std::make_shared<ActivityReadings>();
+        readings->log = WitnessReadings{.ways = {reading}, .at = state.at};
+        state.activities = readings;
+        return userImpactOf(state).text;
+    };
+    EXPECT_EQ(impactAfter(10s), u"Users are being served: 0 of the last 100 attempts at known activities failed."_s);
+    EXPECT_EQ(impactAfter(4min),
+              u"The impact on users is unknown: the access log shows their last success 4 min ago."_s);
 }
 
 TEST_F(FailedRequests, NodesThatAreReadInTurnGiveOneSentence)

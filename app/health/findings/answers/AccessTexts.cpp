@@ -90,9 +90,9 @@ public:
     static QString hint(const FindingText &s) { return s.word(u"detail"); }
 
     static constexpr StepText rejectedByAll[] = {
-        {QT_TR_NOOP("If every node rejects it, create a new token, preferably for a bot account: that one works even "
-                    "where personal ones are "
-                    "switched off."),
+        {QT_TR_NOOP("See whether the token is still active.\nRevoked or disabled: create a new one, preferably for a "
+                    "bot account, which needs no personal tokens; active: see whether a proxy drops the header "
+                    "Authorization."),
          nullptr,
          Where::Here,
          {docs::Integrations, "Enable personal access tokens"}},

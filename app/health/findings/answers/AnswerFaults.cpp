@@ -5,6 +5,7 @@
 #include "cluster/ProductProfile.h"
 #include "cluster/RuleSettings.h"
 #include "health/model/SiteShape.h"
+#include "health/model/Sources.h"
 #include "health/model/ValueTable.h"
 #include "health/wording/Wording.h"
 
