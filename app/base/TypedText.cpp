@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QStringDecoder>
+#include <algorithm>
 
 namespace rollcall {
 
@@ -59,7 +60,9 @@ QByteArray asUtf8(const QByteArray &bytes)
 bool isReadableText(const QByteArray &bytes)
 {
     const QByteArray text = asUtf8(bytes);
-    return text.isValidUtf8() && !text.contains('\0');
+    return !text.contains('\0') && std::ranges::all_of(text.split('\n'), [](const QByteArray &line) {
+        return line.split('#').front().isValidUtf8();
+    });
 }
 
 QString typedText(QStringView pasted)

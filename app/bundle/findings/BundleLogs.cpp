@@ -61,10 +61,11 @@ QString whyNoLog(const BundleContent &content, const QString &path)
     const auto device = content.open(path);
     const QByteArray start = device ? device.value()->read(4096) : QByteArray();
     if (!LogSplitter::isText(start))
-        return u"it is not text, or not UTF-8"_s;
+        return NotUtf8;
     const QString time = local.match(QString::fromUtf8(start)).captured(1);
-    return time.isEmpty() ? u"not recognised as a log"_s
-                          : u"not recognised as a log; save times such as %1 as YYYY-MM-DD hh:mm:ss"_s.arg(time);
+    return time.isEmpty()
+               ? u"not recognised as a log"_s
+               : u"not recognised as a log; if it is one, save times such as %1 as YYYY-MM-DD hh:mm:ss"_s.arg(time);
 }
 
 std::vector<const BundleFile *> logsAmong(const BundleContent &content, const BundleLayout &layout, BundleFacts &facts)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ArchiveFixture.h"
 #include "ZipForgery.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "bundle/archive/ZipArchive.h"
 
 #include <random>
@@ -109,6 +110,8 @@ TEST_F(HostileArchiveTest, SkipsLinksAndDevices)
                                  {.name = "device", .mode = 0020644},
                                  {.name = "a.log", .content = "x"}})),
               QStringList{u"a.log=x"_s});
+    store(output, forgedZip({{.name = "a.log", .content = "/var/log/a.log", .mode = 0120777}}));
+    EXPECT_EQ(openFiles({output}).error().message, output + u": it holds no files, and links are not followed"_s);
 }
 
 TEST_F(HostileArchiveTest, SaysWhatCannotBeRead)

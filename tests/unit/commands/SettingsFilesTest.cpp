@@ -68,6 +68,13 @@ TEST_F(SettingsFiles, RubyLiteralsAreRead)
                     QString::fromUtf8(ruby).replace(u'\n', u"\r\n"_s))) == file);
 }
 
+TEST_F(SettingsFiles, OnlyCommentsMayBeInAnotherEncoding)
+{
+    EXPECT_EQ(read("# M\xfcller\n" + ruby), read(ruby));
+    EXPECT_EQ(read("# M\xfcller\n" + toml, u"deployment.toml"_s), read(toml, u"deployment.toml"_s));
+    EXPECT_EQ(read("external_url 'https://m\xfcller.example'\n").reason, u"it is not text, or not UTF-8"_s);
+}
+
 TEST_F(SettingsFiles, SecretsAreComparedButNotKept)
 {
     for (const FileSettings &file : {read(ruby), read(toml, u"deployment.toml"_s)}) {
