@@ -40,7 +40,8 @@ public:
         plan.strategy = m_procedure.strategy;
         plan.product = m_book.product;
         plan.cluster = m_file.name;
-        plan.title = text(m_procedure.title, {});
+        const bool isOfOne = m_nodes.order.size() == 1 && !m_procedure.titleOfOne.isEmpty();
+        plan.title = text(isOfOne ? m_procedure.titleOfOne : m_procedure.title, {});
         plan.from = m_request.from;
         plan.to = m_request.to;
         plan.nodes = m_nodes.order;

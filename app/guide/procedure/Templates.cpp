@@ -414,6 +414,7 @@ private:
                 each.fault("strategy", u"there is one like this before"_s);
             procedure.site = each.text("site");
             procedure.title = templateText(each, "title", true);
+            procedure.titleOfOne = templateText(each, "titleOfOne");
             procedure.needs = each.texts("needs", {u"from"_s, u"to"_s, u"node"_s, u"keys"_s, u"stamp"_s, u"plugin"_s});
             if (each.has("nodes"))
                 procedure.leastNodes = each.value("nodes").toInt();

@@ -103,7 +103,8 @@ struct ProcedureTemplate
     QString id;
     QString strategy;
     QString title;
-    QStringList needs; ///< `from`, `to`, `node`, `keys`, `stamp`
+    QString titleOfOne; ///< for a cluster with one node; may be empty
+    QStringList needs;  ///< `from`, `to`, `node`, `keys`, `stamp`
     int leastNodes = 1;
     PlanTraits traits;
     /// `kubernetes`, or `container` for a single node in one: there it replaces all others with its id. The latter also

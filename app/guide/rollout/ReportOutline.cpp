@@ -188,14 +188,17 @@ private:
     {
         Section section{u"absences"_s, m_phrases.text({QT_TRANSLATE_NOOP("Wording", "How long each node was away")})};
         for (const NodeAbsence &each : absencesOf(m_state, m_options.utc)) {
-            const QString text = m_phrases.say(
-                {each.isOver
-                     ? QT_TRANSLATE_NOOP("Wording", "{node}: out of the proxy for {out}, stopped for {down}")
-                     : QT_TRANSLATE_NOOP("Wording",
-                                         "{node}: still away. Out of the proxy for {out} so far, stopped for {down}")},
-                {{"node", Wording::plain(each.node, 64)},
-                 {"out", m_phrases.duration(each.outOfProxy)},
-                 {"down", m_phrases.duration(each.down)}});
+            const char *behindProxy =
+                each.isOver
+                    ? QT_TRANSLATE_NOOP("Wording", "{node}: out of the proxy for {out}, stopped for {down}")
+                    : QT_TRANSLATE_NOOP("Wording",
+                                        "{node}: still away. Out of the proxy for {out} so far, stopped for {down}");
+            const char *alone = each.isOver ? QT_TRANSLATE_NOOP("Wording", "{node}: stopped for {down}")
+                                            : QT_TRANSLATE_NOOP("Wording", "{node}: still away, for {down} so far");
+            const QString text = m_phrases.say({m_state.plan->nodes.size() > 1 ? behindProxy : alone},
+                                               {{"node", Wording::plain(each.node, 64)},
+                                                {"out", m_phrases.duration(each.outOfProxy)},
+                                                {"down", m_phrases.duration(each.down)}});
             section.lines.push_back({{text, {}, each.isOver ? Tone::Good : Tone::Warning}});
         }
         return section;

@@ -51,6 +51,11 @@ TEST(OneServer, IsRestartedWithoutAQuestion)
     EXPECT_TRUE(bench.run(30));
 }
 
+TEST(OneServer, IsNamedInTheTitle)
+{
+    EXPECT_EQ(RolloutBench(1).plan(u"restart"_s).title.english(), u"Restart app1"_s);
+}
+
 /// Its only address is that of nginx, and the cluster file names no proxy.
 class BehindNginx : public testing::Test
 {
