@@ -510,11 +510,16 @@ Application::Application(QApplication &application, const Invocation &invocation
         &d->languages, &Languages::changed, &d->context, [p] { p->changeLanguage(); }, Qt::QueuedConnection);
     // A bundle or recording that was named at the start needs no empty window beside its own.
     if (!invocation.files.isEmpty() && !invocation.isDemo) {
-        QObject::connect(
+        const auto hiding = QObject::connect(
             &d->recordings, &Recordings::opened, &d->context,
             [p] { p->window->setVisible(p->watches.count() > 0 || QApplication::activeModalWidget()); },
             Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
-        QObject::connect(&d->recordings, &Recordings::refused, &d->context, [p] { p->window->show(); });
+        const auto keep = [p, hiding] {
+            QObject::disconnect(hiding);
+            p->window->show();
+        };
+        QObject::connect(&d->recordings, &Recordings::refused, &d->context, keep);
+        QObject::connect(&d->clusters, &OpenClusters::opened, &d->context, keep, Qt::SingleShotConnection);
     }
     d->open(invocation);
     d->window->shell().reset();

@@ -4243,6 +4243,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
         <translation>Geben Sie den vollständigen Pfad eines Logs ein, das Sie lesen dürfen. Dafür ist meist die Gruppe adm nötig.</translation>
     </message>
+    <message>
+        <source>More settings</source>
+        <translation>Weitere Einstellungen</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -5549,10 +5553,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Latenz</translation>
     </message>
     <message>
-        <source>Load</source>
-        <translation>Last</translation>
-    </message>
-    <message>
         <source>30 min</source>
         <translation>30 min</translation>
     </message>
@@ -5611,6 +5611,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Drained · %1</source>
         <translation>Herausgenommen · %1</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutinen</translation>
     </message>
 </context>
 <context>
@@ -14023,7 +14031,7 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     </message>
     <message>
         <source>Wait for {nodes}</source>
-        <translation>Auf {nodes} warten</translation>
+        <translation>Auf Wartung von {nodes}</translation>
     </message>
     <message>
         <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
@@ -21717,10 +21725,6 @@ A missing permission: restore it in the users&apos; roles; a plugin&apos;s messa
 Eine fehlende Berechtigung: Stellen Sie sie in den Rollen der Benutzer wieder her; die Meldung eines Plugins: Sehen Sie sich dieses Plugin an.</translation>
     </message>
     <message>
-        <source>If every node rejects it, create a new token, preferably for a bot account: that one works even where personal ones are switched off.</source>
-        <translation>Wenn jeder Knoten es ablehnt, legen Sie ein neues Token an, am besten für ein Bot-Konto: das gilt auch dort, wo persönliche abgeschaltet sind.</translation>
-    </message>
-    <message>
         <source>the address of {nodes} redirects to itself</source>
         <translation>die Adresse von {nodes} leitet auf sich selbst um</translation>
     </message>
@@ -21926,6 +21930,32 @@ Keine Antwort binnen fünf Sekunden: Der Speicher hängt.</translation>
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
         <translation>Prüfen, ob die Datenbank Verbindungen annimmt.
 no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie stellt sich wieder her, also warten; accepting: der Server läuft, also zählt der Fehler, den der Knoten protokolliert hat.</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: the access log shows their last success {time} ago.</source>
+        <translation>Die Auswirkung auf die Benutzer ist unbekannt: Laut Zugriffslog liegt ihre letzte erfolgreiche Anfrage {time} zurück.</translation>
+    </message>
+    <message>
+        <source>{node}: stopped for {down}</source>
+        <translation>{node}: {down} gestoppt</translation>
+    </message>
+    <message>
+        <source>{node}: still away, for {down} so far</source>
+        <translation>{node}: noch außer Betrieb, bisher {down}</translation>
+    </message>
+    <message>
+        <source>See whether the token is still active.
+Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
+        <translation>Prüfen Sie, ob das Token noch aktiv ist.
+Widerrufen oder deaktiviert: Legen Sie ein neues an, am besten für ein Bot-Konto, das keine persönlichen Tokens braucht; aktiv: Prüfen Sie, ob ein Proxy den Header Authorization entfernt.</translation>
+    </message>
+    <message>
+        <source>Maintain {nodes}</source>
+        <translation>Wartung von {nodes}</translation>
+    </message>
+    <message>
+        <source>Restart {nodes}</source>
+        <translation>{nodes} neu starten</translation>
     </message>
 </context>
 <context>

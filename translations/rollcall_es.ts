@@ -4243,6 +4243,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
         <translation>Introduzca la ruta completa de un registro que pueda leer. Suele requerir el grupo adm.</translation>
     </message>
+    <message>
+        <source>More settings</source>
+        <translation>Más ajustes</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -5541,10 +5545,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Latencia</translation>
     </message>
     <message>
-        <source>Load</source>
-        <translation>Carga</translation>
-    </message>
-    <message>
         <source>30 min</source>
         <translation>30 min</translation>
     </message>
@@ -5611,6 +5611,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Drained · %1</source>
         <translation>Retirado · %1</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Hilos</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
     </message>
 </context>
 <context>
@@ -21717,10 +21725,6 @@ A missing permission: restore it in the users&apos; roles; a plugin&apos;s messa
 Falta un permiso: restáurelo en los roles de los usuarios; mensaje de un plugin: revise ese plugin.</translation>
     </message>
     <message>
-        <source>If every node rejects it, create a new token, preferably for a bot account: that one works even where personal ones are switched off.</source>
-        <translation>Si todos los nodos lo rechazan, cree un token nuevo, preferiblemente de una cuenta de bot: funciona aunque los personales estén desactivados.</translation>
-    </message>
-    <message>
         <source>the address of {nodes} redirects to itself</source>
         <translation>la dirección de {nodes} redirige a sí misma</translation>
     </message>
@@ -21926,6 +21930,32 @@ Sin respuesta en cinco segundos: el almacenamiento está colgado.</translation>
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
         <translation>Compruebe si la base de datos acepta conexiones.
 no response: su servicio está caído o hay un disco lleno; rejecting: se está recuperando, espere; accepting: el servidor funciona, así que guíese por el error que registró el nodo.</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: the access log shows their last success {time} ago.</source>
+        <translation>Se desconoce el impacto en los usuarios: según el registro de acceso, su última solicitud correcta fue hace {time}.</translation>
+    </message>
+    <message>
+        <source>{node}: stopped for {down}</source>
+        <translation>{node}: detenido durante {down}</translation>
+    </message>
+    <message>
+        <source>{node}: still away, for {down} so far</source>
+        <translation>{node}: sigue fuera de servicio, desde hace {down}</translation>
+    </message>
+    <message>
+        <source>See whether the token is still active.
+Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
+        <translation>Compruebe si el token sigue activo.
+Revocado o desactivado: cree uno nuevo, preferiblemente de una cuenta de bot, que no necesita tokens personales; activo: compruebe si un proxy elimina la cabecera Authorization.</translation>
+    </message>
+    <message>
+        <source>Maintain {nodes}</source>
+        <translation>Mantenimiento de {nodes}</translation>
+    </message>
+    <message>
+        <source>Restart {nodes}</source>
+        <translation>Reiniciar {nodes}</translation>
     </message>
 </context>
 <context>

@@ -4243,6 +4243,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
         <translation>Saisissez le chemin complet d’un journal que vous pouvez lire. Il faut en général le groupe adm.</translation>
     </message>
+    <message>
+        <source>More settings</source>
+        <translation>Autres paramètres</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -5541,10 +5545,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Latence</translation>
     </message>
     <message>
-        <source>Load</source>
-        <translation>Charge</translation>
-    </message>
-    <message>
         <source>30 min</source>
         <translation>30 min</translation>
     </message>
@@ -5611,6 +5611,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Drained · %1</source>
         <translation>Retiré · %1</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
     </message>
 </context>
 <context>
@@ -21717,10 +21725,6 @@ A missing permission: restore it in the users&apos; roles; a plugin&apos;s messa
 Une autorisation manque&#xa0;: rétablissez-la dans les rôles des utilisateurs&#xa0;; le message d’un plugin&#xa0;: examinez ce plugin.</translation>
     </message>
     <message>
-        <source>If every node rejects it, create a new token, preferably for a bot account: that one works even where personal ones are switched off.</source>
-        <translation>Si tous les nœuds le refusent, créez un nouveau jeton, de préférence pour un compte de bot&#xa0;: il fonctionne même si les jetons personnels sont désactivés.</translation>
-    </message>
-    <message>
         <source>the address of {nodes} redirects to itself</source>
         <translation>l’adresse de {nodes} redirige vers elle-même</translation>
     </message>
@@ -21926,6 +21930,32 @@ Pas de réponse en cinq secondes&#xa0;: le stockage est bloqué.</translation>
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
         <translation>Vérifiez si la base accepte les connexions.
 no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; rejecting&#xa0;: récupération en cours, patientez&#xa0;; accepting&#xa0;: le serveur fonctionne, fiez-vous donc à l’erreur que le nœud a consignée.</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: the access log shows their last success {time} ago.</source>
+        <translation>L’impact sur les utilisateurs est inconnu&#xa0;: d’après le journal d’accès, leur dernière requête réussie remonte à {time}.</translation>
+    </message>
+    <message>
+        <source>{node}: stopped for {down}</source>
+        <translation>{node}&#xa0;: arrêté pendant {down}</translation>
+    </message>
+    <message>
+        <source>{node}: still away, for {down} so far</source>
+        <translation>{node}&#xa0;: toujours indisponible, depuis {down}</translation>
+    </message>
+    <message>
+        <source>See whether the token is still active.
+Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
+        <translation>Vérifiez que le jeton est toujours actif.
+Révoqué ou désactivé&#xa0;: créez-en un nouveau, de préférence pour un compte de bot, qui se passe de jetons personnels&#xa0;; actif&#xa0;: vérifiez si un proxy supprime l’en-tête Authorization.</translation>
+    </message>
+    <message>
+        <source>Maintain {nodes}</source>
+        <translation>Maintenance de {nodes}</translation>
+    </message>
+    <message>
+        <source>Restart {nodes}</source>
+        <translation>Redémarrer {nodes}</translation>
     </message>
 </context>
 <context>

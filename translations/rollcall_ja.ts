@@ -4231,6 +4231,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Enter the full path of a log that you may read. That usually takes the group adm.</source>
         <translation>読み取り可能なログのフルパスを入力してください。通常はadmグループが必要です。</translation>
     </message>
+    <message>
+        <source>More settings</source>
+        <translation>その他の設定</translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -5521,10 +5525,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>レイテンシ</translation>
     </message>
     <message>
-        <source>Load</source>
-        <translation>負荷</translation>
-    </message>
-    <message>
         <source>30 min</source>
         <translation>30分</translation>
     </message>
@@ -5591,6 +5591,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Drained · %1</source>
         <translation>切り離し済み · %1</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>スレッド数</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>goroutine数</translation>
     </message>
 </context>
 <context>
@@ -21484,10 +21492,6 @@ A missing permission: restore it in the users&apos; roles; a plugin&apos;s messa
 権限がない: ユーザーのロールに権限を戻します。プラグインのメッセージ: そのプラグインを調べます。</translation>
     </message>
     <message>
-        <source>If every node rejects it, create a new token, preferably for a bot account: that one works even where personal ones are switched off.</source>
-        <translation>すべてのノードで拒否される場合は、新しいトークンを作成します。個人用トークンが無効な環境でも使えるBotアカウントを推奨します。</translation>
-    </message>
-    <message>
         <source>the address of {nodes} redirects to itself</source>
         <translation>{nodes}のアドレスが自分自身にリダイレクトしています</translation>
     </message>
@@ -21688,6 +21692,32 @@ No answer within five seconds: the storage hangs.</source>
 no response: its service is down, or a disk is full; rejecting: it is recovering, so wait; accepting: the server runs, so go by the error that the node logged.</source>
         <translation>データベースが接続を受け付けるか確認します。
 no response: サービスの停止かディスク満杯です。rejecting: リカバリ中のため待ちます。accepting: サーバーは動作しているため、ノードが記録したエラーを手掛かりにします。</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: the access log shows their last success {time} ago.</source>
+        <translation>アクセスログでは最後に成功したリクエストが{time}前のため、ユーザーへの影響は不明です。</translation>
+    </message>
+    <message>
+        <source>{node}: stopped for {down}</source>
+        <translation>{node}: 停止{down}</translation>
+    </message>
+    <message>
+        <source>{node}: still away, for {down} so far</source>
+        <translation>{node}: 未復帰。現時点で停止{down}</translation>
+    </message>
+    <message>
+        <source>See whether the token is still active.
+Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
+        <translation>トークンがまだ有効か確認します。
+失効または無効: 新しいトークンを作成します（個人用トークンが不要なBotアカウントを推奨）。有効: プロキシがAuthorizationヘッダーを削除していないか確認します。</translation>
+    </message>
+    <message>
+        <source>Maintain {nodes}</source>
+        <translation>{nodes}をメンテナンス</translation>
+    </message>
+    <message>
+        <source>Restart {nodes}</source>
+        <translation>{nodes}を再起動</translation>
     </message>
 </context>
 <context>

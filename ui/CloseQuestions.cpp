@@ -113,7 +113,7 @@ void CloseQuestions::confirmQuit(const std::function<void()> &quit, const std::f
                              .confirm = tr("Quit"),
                              .typed = {},
                              .refuse = tr("Keep Watching"),
-                             .refused = keepWatching,
+                             .refusedByButton = keepWatching,
                              .help = u"record-overnight"_s},
                             quit);
 }

@@ -20,6 +20,7 @@ NotificationLink::NotificationLink(OpenClusters &clusters, Notifications &notifi
     connect(&clusters, &OpenClusters::changed, this, &NotificationLink::tell);
     connect(&clusters, &OpenClusters::closed, &notifications, &Notifications::clusterClosed);
     connect(&notifications, &Notifications::showWanted, this, &NotificationLink::show);
+    connect(&notifications, &Notifications::trayGone, &window, &QWidget::show);
     connect(&notifications, &Notifications::acknowledgeWanted, this, &NotificationLink::acknowledge);
     connect(&notifications, &Notifications::pauseWanted, this, [this](bool isPaused) {
         for (const ClusterKey key : m_clusters.keys())

@@ -58,7 +58,7 @@ Notifications::Notifications(Clock &clock, QSettings &settings, const Theme &the
         applyTray();
         // If the tray disappears, a window hidden in it would be inaccessible.
         if (!isAvailable)
-            Q_EMIT showWanted({}, {});
+            Q_EMIT trayGone();
     });
     apply();
 }

@@ -50,6 +50,7 @@ public:
 Q_SIGNALS:
     /// Show the window, with these incidents if there are any.
     void showWanted(rollcall::ClusterKey cluster, const QList<qint64> &incidents);
+    void trayGone();
     void acknowledgeWanted(rollcall::ClusterKey cluster, const QList<qint64> &incidents);
     void pauseWanted(bool isPaused);
     void quitWanted();

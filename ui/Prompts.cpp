@@ -186,6 +186,8 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
     QObject::connect(dialog, &QDialog::accepted, parent, [done = std::move(done)] { done(); });
     if (question.refused)
         QObject::connect(dialog, &QDialog::rejected, parent, [refused = question.refused] { refused(); });
+    if (question.refusedByButton)
+        QObject::connect(refuse, &QPushButton::clicked, parent, [refused = question.refusedByButton] { refused(); });
     dialog->open();
 }
 

@@ -35,6 +35,8 @@ public:
         QString refuse = {};
         /// Called in place of `done` if the user refuses.
         std::function<void()> refused = {};
+        /// Like `refused`, but only for the button, since Escape should change nothing.
+        std::function<void()> refusedByButton = {};
         /// The page that F1 opens; empty: none.
         QString help = {};
         /// Whether confirming deletes or discards something. Its button then has red text, and is no default.

@@ -3,6 +3,7 @@
 #include "commands/ComparisonReport.h"
 #include "commands/Command.h"
 #include "document/TextWriter.h"
+#include "health/wording/CoverageWording.h"
 #include "health/wording/Phrases.h"
 #include "health/wording/Wording.h"
 #include <QJsonArray>
@@ -30,7 +31,7 @@ QString omissionReason(const InventoryComparison::Omission &omission)
 
 QString omissionDetail(const InventoryComparison::Omission &omission)
 {
-    return omission.file.gap(Phrases(Wording().language(), nullptr));
+    return settingsGap(omission.file, Phrases(Wording().language(), nullptr));
 }
 
 QString firstOf(const QStringList &items, qsizetype most)

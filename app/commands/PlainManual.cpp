@@ -121,7 +121,10 @@ QString manualPage(const QString &topic)
     const ManualPlace place = ManualPlace::of(topic);
     if (const QString markdown = markdownOf(place.file); !markdown.isEmpty())
         return plainManual(place.anchor.isEmpty() ? markdown : manualSection(markdown, place));
-    const QRegularExpression heading(uR"((?mi)^##+ (.*\b%1.*))"_s.arg(QRegularExpression::escape(topic)));
+    QString letters; // `rollback` also finds "Roll back"
+    for (const QChar letter : topic)
+        letters += QRegularExpression::escape(QString(letter)) + u" ?"_s;
+    const QRegularExpression heading(uR"((?mi)^##+ (.*\b%1.*))"_s.arg(letters));
     QStringList sections;
     for (const QString &file : manualFiles()) {
         const QString markdown = markdownOf(file);

@@ -357,11 +357,6 @@ bool fitsInTime(const Explanation &row, const Pairing &pair)
 
 } // namespace
 
-std::span<const Explanation> explanations()
-{
-    return Table;
-}
-
 void switchOffExplanation(QLatin1StringView name)
 {
     const auto *row =

@@ -46,8 +46,6 @@ struct Explanation
     Condition condition = nullptr; ///< null: it always holds
 };
 
-std::span<const Explanation> explanations();
-
 /// The row by which the cause explains the effect; null if it does not.
 const Explanation *explanationOf(const Pairing &pair);
 

@@ -40,6 +40,8 @@ public:
             done();
         else if (question.refused)
             question.refused();
+        else if (question.refusedByButton)
+            question.refusedByButton();
     }
     void askReason(QWidget *, const Confirmation &question, const QString &, int least,
                    std::function<void(const QString &)> done) override

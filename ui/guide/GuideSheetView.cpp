@@ -37,6 +37,27 @@ QList<QWidget *> linesIn(const QWidget &root)
     return lines;
 }
 
+/// Lies over the cards, which would cover a ring that the view painted itself.
+class FocusRing final : public QWidget
+{
+public:
+    FocusRing(const Theme &theme, QWidget *parent) : QWidget(parent), m_theme(theme)
+    {
+        setAttribute(Qt::WA_TransparentForMouseEvents);
+        hide();
+    }
+
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        paintFocusRing(painter, rect(), m_theme.colours().accent);
+    }
+
+private:
+    const Theme &m_theme;
+};
+
 /// Tells apart the lines, and the buttons that have the same name.
 QString subjectOf(const QWidget &widget)
 {
@@ -62,6 +83,7 @@ QWidget *successorIn(const QList<GuideSectionView *> &views, const QWidget &old)
 
 GuideSheetView::GuideSheetView(const Theme &theme, QWidget *parent) : ScrollArea(parent), m_theme(theme)
 {
+    m_ring = new FocusRing(theme, this);
     setObjectName(u"guideSheet"_s);
     setAccessibleDescription(tr("Up and Down read line by line."));
     setFocusPolicy(Qt::TabFocus);
@@ -197,15 +219,16 @@ void GuideSheetView::discard(const QList<GuideSectionView *> &views)
 bool GuideSheetView::event(QEvent *event)
 {
     if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
-        update();
-    } else if (event->type() == QEvent::Resize && m_mostHeight > 0) {
-        fitHeight(m_mostHeight);
+        m_ring->setVisible(event->type() == QEvent::FocusIn);
+        m_ring->raise();
+    } else if (event->type() == QEvent::Resize) {
+        m_ring->setGeometry(rect());
+        if (m_mostHeight > 0)
+            fitHeight(m_mostHeight);
     } else if (event->type() == QEvent::Paint) {
         QPainter painter(this);
         if (m_look == Look::OneCard)
             paintCard(painter, rect(), m_theme.colours());
-        if (hasFocus())
-            paintFocusRing(painter, rect(), m_theme.colours().accent);
         return true;
     }
     return ScrollArea::event(event);

@@ -58,6 +58,7 @@ private:
 
     const Theme &m_theme;
     Look m_look = Look::Cards;
+    QWidget *m_ring = nullptr;
     int m_mostHeight = 0; ///< 0: it takes the room that is left
     std::vector<GuideSection> m_sections;
     QList<GuideSectionView *> m_views;

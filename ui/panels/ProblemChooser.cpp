@@ -60,8 +60,8 @@ void ProblemChooser::setProblems(const ClusterFile &file, const std::vector<Prob
         const QString reason = words::wording().shortReason(problem.cause());
         const QString who = problem.blamed.empty() ? PartGroup::blamedFor(problem) : phrases.names(problem.blamed, 2);
         const bool saysAll = problem.blamed.empty() && reason.contains(who, Qt::CaseInsensitive);
-        names << (who.isEmpty() ? words::capital(reason) : who);
-        texts << (saysAll ? words::capital(reason) : tr("%1: %2").arg(who, reason));
+        names << (who.isEmpty() ? phrases.capital(reason) : who);
+        texts << (saysAll ? phrases.capital(reason) : tr("%1: %2").arg(who, reason));
         m_keys << file.name + (problem.id.isEmpty() ? texts.last() : problem.id);
     }
     if (!m_keys.contains(m_chosen))

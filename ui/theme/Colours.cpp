@@ -231,10 +231,11 @@ const QColor &Colours::surface(State state) const
 
 QColor Colours::chartLine(int index) const
 {
-    static constexpr std::array<QRgb, LineColours> Light{0x275fe5, 0x9e4bd0, 0x027a8f, 0xa75d00,
-                                                         0xb03070, 0x40454c, 0x40308f, 0x565410};
-    static constexpr std::array<QRgb, LineColours> Dark{0x6c9bff, 0xc592e9, 0x30c8bc, 0xe69f00,
-                                                        0xe08ba0, 0xd5d9de, 0xf0e442, 0xa0c070};
+    // Amber and crimson come last, because they look like a warning and a fault.
+    static constexpr std::array<QRgb, LineColours> Light{0x275fe5, 0x9e4bd0, 0x027a8f, 0x40454c,
+                                                         0x40308f, 0x565410, 0xa75d00, 0xb03070};
+    static constexpr std::array<QRgb, LineColours> Dark{0x6c9bff, 0xc592e9, 0x30c8bc, 0xd5d9de,
+                                                        0xf0e442, 0xa0c070, 0xe69f00, 0xe08ba0};
     if (index >= LineColours) {
         // Steps of the golden angle keep any number of hues apart; three levels of contrast separate the close ones.
         const auto hue = static_cast<float>(std::fmod(index * 0.381966, 1.0));

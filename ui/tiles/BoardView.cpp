@@ -14,6 +14,7 @@
 #include <QScrollBar>
 #include <QTimer>
 #include <QToolTip>
+#include <ranges>
 
 namespace rollcall {
 
@@ -166,7 +167,10 @@ bool BoardView::eventFilter(QObject *watched, QEvent *event)
         return QListView::eventFilter(watched, event);
     if (event->type() == QEvent::Paint) {
         QPainter painter(m_columns);
-        m_fit->large.paintColumns(painter, m_columns->rect());
+        const bool hasThreads = std::ranges::any_of(std::views::iota(0, m_model.rowCount()), [this](int row) {
+            return m_model.tile(row) && m_model.tile(row)->hasThreads;
+        });
+        m_fit->large.paintColumns(painter, m_columns->rect(), hasThreads);
     }
     return false;
 }

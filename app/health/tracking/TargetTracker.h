@@ -78,7 +78,6 @@ private:
     bool isHeldBack(const Observation &observation, const Outcome &outcome, const TargetSettings &settings,
                     const FoldSettings &how, FoldResult &result);
     void foldDrain();
-    void forgetOutage();
     void foldGossip(const GossipFact &gossip, const Observation &observation, TimePoint at, FoldResult &result);
     void foldWebsocket(const WebsocketFact &websocket, const Observation &observation, TimePoint at,
                        FoldResult &result);

@@ -110,9 +110,8 @@ QString Phrases::joined(const QStringList &clauses) const
     return clauses.join(text({QT_TRANSLATE_NOOP("Wording", "; ")}));
 }
 
-QString Phrases::sentence(const QStringList &clauses) const
+QString Phrases::capital(QString text) const
 {
-    QString text = joined(clauses);
     const auto isFirst = [&text](const auto &named) {
         return text.startsWith(QStringView(named.name).left(1)) && text.startsWith(Wording::plain(named.name, 64));
     };
@@ -120,6 +119,12 @@ QString Phrases::sentence(const QStringList &clauses) const
                                            std::ranges::any_of(m_file->database.servers, isFirst));
     if (!beginsWithName && !text.isEmpty())
         text[0] = text[0].toUpper();
+    return text;
+}
+
+QString Phrases::sentence(const QStringList &clauses) const
+{
+    const QString text = capital(joined(clauses));
     if (text.endsWith(u'=')) // a key to be copied: a full stop would come along
         return text;
     return say({QT_TRANSLATE_NOOP("Wording", "{clauses}.")}, {{"clauses", text}});

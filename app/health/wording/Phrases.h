@@ -63,7 +63,9 @@ public:
     QString duration(Milliseconds duration) const;
     /// Joins whole clauses.
     QString joined(const QStringList &clauses) const;
-    /// The same as a full sentence: with a full stop, and a capital letter unless it begins with a name.
+    /// With a capital letter, unless it begins with a name.
+    QString capital(QString text) const;
+    /// The clauses as a full sentence: joined, with capital() and a full stop.
     QString sentence(const QStringList &clauses) const;
 
     /// Names something that is only sent after a person agreed: `the file /etc/token`. `kind` is as in MissingSecret;

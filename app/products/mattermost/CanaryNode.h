@@ -34,7 +34,6 @@ public:
 
     /// Sets up whatever is missing. `done` runs once, from the event loop, even if some of it failed.
     void prepare(std::function<void()> done);
-    bool isPreparing() const { return m_done != nullptr; }
     bool canPost() const { return m_token && !m_channelId.isEmpty(); }
     bool isListening() const { return m_isGreeted; }
     /// Makes the next prepare() open a new WebSocket, because this one may be dead without having reported an error.

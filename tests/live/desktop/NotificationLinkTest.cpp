@@ -113,6 +113,7 @@ void trayShowsTheWorstAndObeys()
     ASSERT_TRUE(waitFor([&] { return icon(colours.critical); })) << host.ask(u"icon"_s).toStdString();
     const QString one = host.ask(u"icon"_s);
     EXPECT_TRUE(one.contains(u" production: app3 is down"_s)) << one.toStdString();
+    EXPECT_TRUE(host.ask(u"menu"_s).startsWith(u"MENU Show|production: app3 is down"_s));
     desk.breakDown({2, 3});
     EXPECT_TRUE(waitFor([&] {
         return icon(colours.critical) && host.ask(u"icon"_s).section(u' ', 2, 2) != one.section(u' ', 2, 2);

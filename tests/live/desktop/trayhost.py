@@ -94,6 +94,7 @@ def on_line(source, condition):
         if words[0] == 'icon':
             icon()
         elif words[0] == 'menu':
+            entries()[0].AboutToShow(0)
             say('MENU', '|'.join(label for _, label in entries()[1]))
         elif words[0] == 'click':
             menu, found = entries()

@@ -15,6 +15,7 @@
 #include "ui/MainWindow.h"
 #include "ui/models/WatchedClusters.h"
 #include "ui/setup/page/SetupRowView.h"
+#include "ui/widgets/Fold.h"
 #include "watch/Watches.h"
 
 #include <QTest>
@@ -98,7 +99,12 @@ protected:
 
     void write(const QWidget &part, const QString &name, const QByteArray &typed)
     {
-        part.findChild<QLineEdit *>(name)->setFocus();
+        auto *field = part.findChild<QLineEdit *>(name);
+        for (const Fold *fold : part.findChildren<Fold *>()) {
+            if (fold->isAncestorOf(field) && !fold->isOpen())
+                fold->button()->click();
+        }
+        field->setFocus();
         write(typed);
     }
 

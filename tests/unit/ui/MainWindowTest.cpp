@@ -11,6 +11,7 @@
 
 #include <QCloseEvent>
 #include <QComboBox>
+#include <QDialog>
 #include <QFile>
 #include <QLabel>
 #include <QListWidget>
@@ -211,6 +212,22 @@ TEST_F(MainWindowTest, ExtraMenusAreFilledWhenShown)
     clusters.add(nodes(1, u"own"_s));
     EXPECT_FALSE(faults->menuAction()->isVisible());
     EXPECT_EQ(faultsFound(), 0);
+}
+
+TEST_F(MainWindowTest, EscapeIsNotTheRefusingButton)
+{
+    int pressed = 0;
+    const auto ask = [&] {
+        Prompts::Confirmation question;
+        question.refuse = u"Keep Watching"_s;
+        question.refusedByButton = [&pressed] { ++pressed; };
+        DialogPrompts().confirm(&window(), question, [] {});
+        return window().findChildren<QDialog *>(u"confirmation"_s).last();
+    };
+    QTest::keyClick(ask(), Qt::Key_Escape);
+    EXPECT_EQ(pressed, 0);
+    QTest::keyClick(ask(), Qt::Key_Return);
+    EXPECT_EQ(pressed, 1);
 }
 
 TEST_F(MainWindowTest, QuittingAsksOnlyIfAlertsWouldStop)

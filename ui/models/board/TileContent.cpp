@@ -9,6 +9,7 @@
 #include "health/model/WorkInProgress.h"
 #include "health/model/Workload.h"
 #include "health/wording/CauseWording.h"
+#include "health/wording/Phrases.h"
 #include "ui/models/Words.h"
 #include "ui/models/board/BoardShape.h"
 #include "ui/models/board/PartGroup.h"
@@ -20,6 +21,11 @@
 namespace rollcall {
 
 namespace {
+
+QString shortReasonOf(const ClusterState &cluster, const Finding &finding)
+{
+    return Phrases(words::wording().language(), cluster.file.get()).capital(words::wording().shortReason(finding));
+}
 
 struct Tile
 {
@@ -114,7 +120,7 @@ QString causeOf(const ClusterState &cluster, const TargetState &target, const Fi
     const std::optional<Finding> logged = loggedCause(*cluster.file, *finding.evidence);
     const bool isTelling = logged && logged->targets.front() == target.id && logged->code != Code::LogRepeatedError &&
                            logged->code != Code::LogKnownError && !isOver(*logged);
-    return words::capital(words::wording().shortReason(isTelling ? *logged : finding));
+    return shortReasonOf(cluster, isTelling ? *logged : finding);
 }
 
 QString accessibleText(const TileContent &tile)
@@ -227,6 +233,7 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     if (const auto load = target.goroutines ? target.goroutines : target.threads)
         tile.load = words::count(*load);
     tile.loadWords = words::load(target);
+    tile.hasThreads = target.threads && !target.goroutines;
 
     if (tile.isNode && isSingleServer(cluster) && std::ranges::any_of(target.facts.settings, [](const auto &each) {
             return each.second.value.isEnterpriseBuild == false;
@@ -249,7 +256,7 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
 
     if (const auto waived = std::ranges::find_if(target.findings, isWaived);
         reasons == 0 && waived != target.findings.end() && !hasGoodAnswer(target))
-        tile.reason = words::capital(words::wording().shortReason(*waived));
+        tile.reason = shortReasonOf(cluster, *waived);
     if (tile.isPlanned && tile.isGone && !tile.isProxy)
         tile.reason = Tile::tr("Stopped as planned");
 

@@ -57,7 +57,8 @@ struct TileContent
     QString latency;      ///< empty if unknown
     QString load;         ///< number of goroutines or threads
     QString loadWords;    ///< the same with its unit
-    QString reason;       ///< the cause of its state
+    bool hasThreads = false;
+    QString reason; ///< the cause of its state
     int moreReasons = 0;
     QString silence; ///< why its problems notify nobody; empty if they do
     QString corner;  ///< age, or time of the last contact; empty if neither matters

@@ -3,6 +3,7 @@
 #include "ui/models/compare/CompareSheet.h"
 #include "base/Spreadsheet.h"
 #include "document/MarkdownWriter.h"
+#include "health/wording/CoverageWording.h"
 #include "health/wording/Phrases.h"
 #include "ui/models/Words.h"
 #include <QRegularExpression>
@@ -76,7 +77,7 @@ QString CompareWords::gap(const InventoryComparison::Omission &omission)
     using Reason = InventoryComparison::Reason;
     const QString nodes = list(omission.nodes).text;
     const Phrases phrases(words::wording().language(), nullptr);
-    if (const QString detail = omission.file.gap(phrases); !detail.isEmpty())
+    if (const QString detail = settingsGap(omission.file, phrases); !detail.isEmpty())
         return phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")}, {{"clause", nodes}, {"why", detail}});
     switch (omission.reason) {
     case Reason::NothingKnown:

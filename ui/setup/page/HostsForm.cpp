@@ -66,6 +66,7 @@ public:
         }
         const QString usual = tr("As in your ssh configuration");
         m_user = addField(tr("User"), u"user"_s, m_first.user, usual);
+        foldFields(tr("More settings"));
         m_port = addField(tr("Port"), u"port"_s, m_first.port, usual);
         if (before().hasProxy())
             m_proxy = addField(tr("Proxy's login"), u"proxyLogin"_s, before().ssh.proxy, tr("Optional: user@host"));
@@ -106,7 +107,7 @@ private:
     {
         const AccessLogSettings &log = before().extras->accessLog;
         m_log = addField(tr("Access log"), u"accessLog"_s, log.path + log.file);
-        m_body->addWidget(m_isLogHere = new QCheckBox(tr("The access log is on this computer")));
+        addRow(m_isLogHere = new QCheckBox(tr("The access log is on this computer")));
         m_isLogHere->setChecked(!log.file.isEmpty());
         connect(m_isLogHere, &QCheckBox::toggled, this, &HostsForm::preview);
     }

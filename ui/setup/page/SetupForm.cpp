@@ -10,6 +10,7 @@
 #include "ui/setup/ConnectionReportView.h"
 #include "ui/widgets/ButtonRole.h"
 #include "ui/widgets/CodeBlock.h"
+#include "ui/widgets/Fold.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 
@@ -68,7 +69,22 @@ QLineEdit *SetupForm::addField(const QString &label, const QString &name, const 
     field->setObjectName(name);
     field->setPlaceholderText(hint);
     m_fields->addRow(label, field);
+    if (Fold *fold = m_fold) {
+        fold->setOpen(fold->isOpen() || !text.isEmpty());
+        connect(field, &QLineEdit::textChanged, fold, [fold] { fold->setOpen(true); });
+    }
     return field;
+}
+
+void SetupForm::foldFields(const QString &title)
+{
+    m_body->addWidget(m_fold = new Fold(m_theme, title));
+    m_fold->body()->addLayout(m_fields = newDialogForm(m_theme));
+}
+
+void SetupForm::addRow(QWidget *row)
+{
+    m_fields->addRow(row);
 }
 
 CodeBlock *SetupForm::newCode(const QString &code)

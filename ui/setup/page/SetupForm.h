@@ -17,6 +17,7 @@
 namespace rollcall {
 
 class CodeBlock;
+class Fold;
 class ConnectionReportView;
 
 /// What an open row of the Setup page asks for. It tests what was entered, and saves it if the test passes.
@@ -65,6 +66,9 @@ protected:
     const ClusterFile &before() const { return m_change->before().value(); }
     Label *addText(const QString &text, Label::Role role = Label::Role::Body);
     QLineEdit *addField(const QString &label, const QString &name, const QString &text = {}, const QString &hint = {});
+    /// Later fields and rows go into this fold, which opens as soon as one of them has a text.
+    void foldFields(const QString &title);
+    void addRow(QWidget *row);
     /// With a button that copies it.
     CodeBlock *newCode(const QString &code);
     /// Drops the running test and its outcome, which are about what was entered before.
@@ -86,6 +90,7 @@ private:
     void save(SecretVault::Place place);
 
     QFormLayout *m_fields = nullptr;
+    Fold *m_fold = nullptr;
     Label *m_status;
     ConnectionReportView *m_view;
     QPushButton *m_anyway;

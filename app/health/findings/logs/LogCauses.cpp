@@ -18,8 +18,8 @@ namespace {
 
 using LogRole = LoggedFinding::Role;
 
-constexpr Codes Lasting{Code::LogStartFailed, Code::LogCrashed,   Code::LogOutOfMemory,  Code::LogEndedSuddenly,
-                        Code::LogRestartLoop, Code::LogPortTaken, Code::LogPluginFailed, Code::LogConfigChanged};
+constexpr Codes LastingCodes{Code::LogStartFailed, Code::LogCrashed,   Code::LogOutOfMemory,  Code::LogEndedSuddenly,
+                             Code::LogRestartLoop, Code::LogPortTaken, Code::LogPluginFailed, Code::LogConfigChanged};
 
 bool isOfGossipLog(Code code)
 {
@@ -181,7 +181,7 @@ bool isLoggedByAll(const RuleInput &input, const PartSubject &part)
 bool hasEndedBefore(const RuleInput &input, const FailureSpan &span, const LoggedFinding &logged,
                     const TargetFacts &facts)
 {
-    if (Lasting.contains(logged.code) || isOfGossipLog(logged.code) || logged.role == LogRole::End)
+    if (LastingCodes.contains(logged.code) || isOfGossipLog(logged.code) || logged.role == LogRole::End)
         return false;
     const Evidence::Logged &entries = logged.evidence->logged;
     const qint64 last = entries.later.valueOr(*entries.last).toMSecsSinceEpoch();
@@ -304,8 +304,8 @@ void addLogFindings(const RuleInput &input, const ActivityReadings *readings, Fi
     for (auto &[key, each] : reported) {
         auto &[logged, nodes] = each;
         // What ends a process, or fails to load, is not logged again while it lasts.
-        const bool recurs =
-            logged.evidence->logged.isStanding && !Lasting.contains(logged.code) && logged.code != Code::LogKnownError;
+        const bool recurs = logged.evidence->logged.isStanding && !LastingCodes.contains(logged.code) &&
+                            logged.code != Code::LogKnownError;
         if (const QDateTime last = recurs ? pausedSince(input, logged) : QDateTime(); last.isValid()) {
             logged.severity = std::min(logged.severity, Severity::Warning);
             logged.evidence.edit().logged.isPast = true;
