@@ -521,6 +521,7 @@ Application::Application(QApplication &application, const Invocation &invocation
         QObject::connect(&d->recordings, &Recordings::refused, &d->context, keep);
         QObject::connect(&d->clusters, &OpenClusters::opened, &d->context, keep, Qt::SingleShotConnection);
     }
+    d->window->show(); // first, or a message about what is opened would lie behind it
     d->open(invocation);
     d->window->shell().reset();
     QObject::connect(&d->watches, &Watches::closed, &d->context, [p] {
@@ -529,7 +530,6 @@ Application::Application(QApplication &application, const Invocation &invocation
             p->demo.reset();
         }
     });
-    d->window->show();
     DesktopSession::reportCrash(*d->window);
     if (invocation.files.isEmpty() && !invocation.isDemo)
         DesktopSession::restore(*d->window);

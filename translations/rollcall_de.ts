@@ -5612,14 +5612,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Drained · %1</source>
         <translation>Herausgenommen · %1</translation>
     </message>
-    <message>
-        <source>Threads</source>
-        <translation>Threads</translation>
-    </message>
-    <message>
-        <source>Goroutines</source>
-        <translation>Goroutinen</translation>
-    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -10923,10 +10915,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
     <message>
         <source>see the finding</source>
         <translation>siehe Befund</translation>
-    </message>
-    <message>
-        <source>replace them</source>
-        <translation>bitte ersetzen</translation>
     </message>
     <message>
         <source>access denied</source>
@@ -21944,18 +21932,20 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
         <translation>{node}: noch außer Betrieb, bisher {down}</translation>
     </message>
     <message>
-        <source>See whether the token is still active.
-Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
-        <translation>Prüfen Sie, ob das Token noch aktiv ist.
-Widerrufen oder deaktiviert: Legen Sie ein neues an, am besten für ein Bot-Konto, das keine persönlichen Tokens braucht; aktiv: Prüfen Sie, ob ein Proxy den Header Authorization entfernt.</translation>
-    </message>
-    <message>
         <source>Maintain {nodes}</source>
         <translation>Wartung von {nodes}</translation>
     </message>
     <message>
         <source>Restart {nodes}</source>
         <translation>{nodes} neu starten</translation>
+    </message>
+    <message>
+        <source>In Mattermost, see whether the token is still active: under Integrations for a bot, otherwise under Profile, Security. If not, create a new one, preferably for a bot account.</source>
+        <translation>Prüfen Sie in Mattermost, ob das Token noch aktiv ist: für einen Bot unter „Integrationen“, sonst unter „Profil“, „Sicherheit“. Wenn nicht, legen Sie ein neues an, am besten für ein Bot-Konto.</translation>
+    </message>
+    <message>
+        <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
+        <translation>Ist es aktiv, prüfen Sie, ob ein Proxy vor dem Knoten den Header Authorization entfernt.</translation>
     </message>
 </context>
 <context>
@@ -22422,6 +22412,18 @@ Widerrufen oder deaktiviert: Legen Sie ein neues an, am besten für ein Bot-Kont
     <message>
         <source>Shared</source>
         <translation>Gemeinsam genutzt</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutinen</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>Last</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
     </message>
 </context>
 <context>
@@ -29380,6 +29382,10 @@ Widerrufen oder deaktiviert: Legen Sie ein neues an, am besten für ein Bot-Kont
     <message>
         <source>Working: %1</source>
         <translation>Funktioniert: %1</translation>
+    </message>
+    <message>
+        <source>test request</source>
+        <translation>Testanfrage</translation>
     </message>
 </context>
 <context>

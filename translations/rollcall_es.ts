@@ -5612,14 +5612,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Drained · %1</source>
         <translation>Retirado · %1</translation>
     </message>
-    <message>
-        <source>Threads</source>
-        <translation>Hilos</translation>
-    </message>
-    <message>
-        <source>Goroutines</source>
-        <translation>Goroutines</translation>
-    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -10923,10 +10915,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     <message>
         <source>see the finding</source>
         <translation>vea el hallazgo</translation>
-    </message>
-    <message>
-        <source>replace them</source>
-        <translation>sustitúyalas</translation>
     </message>
     <message>
         <source>access denied</source>
@@ -21944,18 +21932,20 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
         <translation>{node}: sigue fuera de servicio, desde hace {down}</translation>
     </message>
     <message>
-        <source>See whether the token is still active.
-Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
-        <translation>Compruebe si el token sigue activo.
-Revocado o desactivado: cree uno nuevo, preferiblemente de una cuenta de bot, que no necesita tokens personales; activo: compruebe si un proxy elimina la cabecera Authorization.</translation>
-    </message>
-    <message>
         <source>Maintain {nodes}</source>
         <translation>Mantenimiento de {nodes}</translation>
     </message>
     <message>
         <source>Restart {nodes}</source>
         <translation>Reiniciar {nodes}</translation>
+    </message>
+    <message>
+        <source>In Mattermost, see whether the token is still active: under Integrations for a bot, otherwise under Profile, Security. If not, create a new one, preferably for a bot account.</source>
+        <translation>Compruebe en Mattermost si el token sigue activo: en Integraciones si es de un bot; si no, en Perfil, Seguridad. Si no lo está, cree uno nuevo, preferiblemente de una cuenta de bot.</translation>
+    </message>
+    <message>
+        <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
+        <translation>Si está activo, compruebe si un proxy situado delante del nodo elimina la cabecera Authorization.</translation>
     </message>
 </context>
 <context>
@@ -22422,6 +22412,18 @@ Revocado o desactivado: cree uno nuevo, preferiblemente de una cuenta de bot, qu
     <message>
         <source>Shared</source>
         <translation>Compartido</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>Carga</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Hilos</translation>
     </message>
 </context>
 <context>
@@ -29380,6 +29382,10 @@ Revocado o desactivado: cree uno nuevo, preferiblemente de una cuenta de bot, qu
     <message>
         <source>Working: %1</source>
         <translation>Funciona: %1</translation>
+    </message>
+    <message>
+        <source>test request</source>
+        <translation>solicitud de prueba</translation>
     </message>
 </context>
 <context>

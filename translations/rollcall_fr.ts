@@ -5612,14 +5612,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Drained · %1</source>
         <translation>Retiré · %1</translation>
     </message>
-    <message>
-        <source>Threads</source>
-        <translation>Threads</translation>
-    </message>
-    <message>
-        <source>Goroutines</source>
-        <translation>Goroutines</translation>
-    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -10923,10 +10915,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>see the finding</source>
         <translation>voir le constat</translation>
-    </message>
-    <message>
-        <source>replace them</source>
-        <translation>remplacez-les</translation>
     </message>
     <message>
         <source>access denied</source>
@@ -21944,18 +21932,20 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
         <translation>{node}&#xa0;: toujours indisponible, depuis {down}</translation>
     </message>
     <message>
-        <source>See whether the token is still active.
-Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
-        <translation>Vérifiez que le jeton est toujours actif.
-Révoqué ou désactivé&#xa0;: créez-en un nouveau, de préférence pour un compte de bot, qui se passe de jetons personnels&#xa0;; actif&#xa0;: vérifiez si un proxy supprime l’en-tête Authorization.</translation>
-    </message>
-    <message>
         <source>Maintain {nodes}</source>
         <translation>Maintenance de {nodes}</translation>
     </message>
     <message>
         <source>Restart {nodes}</source>
         <translation>Redémarrer {nodes}</translation>
+    </message>
+    <message>
+        <source>In Mattermost, see whether the token is still active: under Integrations for a bot, otherwise under Profile, Security. If not, create a new one, preferably for a bot account.</source>
+        <translation>Dans Mattermost, vérifiez que le jeton est toujours actif&#xa0;: sous Intégrations pour un bot, sinon sous Profil, Sécurité. S’il ne l’est plus, créez-en un nouveau, de préférence pour un compte de bot.</translation>
+    </message>
+    <message>
+        <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
+        <translation>S’il est actif, vérifiez si un proxy placé devant le nœud supprime l’en-tête Authorization.</translation>
     </message>
 </context>
 <context>
@@ -22422,6 +22412,18 @@ Révoqué ou désactivé&#xa0;: créez-en un nouveau, de préférence pour un co
     <message>
         <source>Shared</source>
         <translation>Partagé</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>Charge</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
     </message>
 </context>
 <context>
@@ -29380,6 +29382,10 @@ Révoqué ou désactivé&#xa0;: créez-en un nouveau, de préférence pour un co
     <message>
         <source>Working: %1</source>
         <translation>Fonctionne&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>test request</source>
+        <translation>requête de test</translation>
     </message>
 </context>
 <context>

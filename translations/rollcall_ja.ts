@@ -5592,14 +5592,6 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Drained · %1</source>
         <translation>切り離し済み · %1</translation>
     </message>
-    <message>
-        <source>Threads</source>
-        <translation>スレッド数</translation>
-    </message>
-    <message>
-        <source>Goroutines</source>
-        <translation>goroutine数</translation>
-    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -10746,10 +10738,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     <message>
         <source>see the finding</source>
         <translation>検出事項を参照</translation>
-    </message>
-    <message>
-        <source>replace them</source>
-        <translation>更新が必要</translation>
     </message>
     <message>
         <source>access denied</source>
@@ -21706,18 +21694,20 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
         <translation>{node}: 未復帰。現時点で停止{down}</translation>
     </message>
     <message>
-        <source>See whether the token is still active.
-Revoked or disabled: create a new one, preferably for a bot account, which needs no personal tokens; active: see whether a proxy drops the header Authorization.</source>
-        <translation>トークンがまだ有効か確認します。
-失効または無効: 新しいトークンを作成します（個人用トークンが不要なBotアカウントを推奨）。有効: プロキシがAuthorizationヘッダーを削除していないか確認します。</translation>
-    </message>
-    <message>
         <source>Maintain {nodes}</source>
         <translation>{nodes}をメンテナンス</translation>
     </message>
     <message>
         <source>Restart {nodes}</source>
         <translation>{nodes}を再起動</translation>
+    </message>
+    <message>
+        <source>In Mattermost, see whether the token is still active: under Integrations for a bot, otherwise under Profile, Security. If not, create a new one, preferably for a bot account.</source>
+        <translation>Mattermostでトークンがまだ有効か確認します。Botは「統合機能」、それ以外は「プロフィール」の「セキュリティ」にあります。無効なら新しいトークンを作成します（Botアカウントを推奨）。</translation>
+    </message>
+    <message>
+        <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
+        <translation>有効な場合は、ノードの手前のプロキシがAuthorizationヘッダーを削除していないか確認します。</translation>
     </message>
 </context>
 <context>
@@ -22181,6 +22171,18 @@ Revoked or disabled: create a new one, preferably for a bot account, which needs
     <message>
         <source>Shared</source>
         <translation>共有</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>goroutine数</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>負荷</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>スレッド数</translation>
     </message>
 </context>
 <context>
@@ -29125,6 +29127,10 @@ Revoked or disabled: create a new one, preferably for a bot account, which needs
     <message>
         <source>Working: %1</source>
         <translation>正常: %1</translation>
+    </message>
+    <message>
+        <source>test request</source>
+        <translation>テストリクエスト</translation>
     </message>
 </context>
 <context>

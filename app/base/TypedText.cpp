@@ -61,7 +61,7 @@ bool isReadableText(const QByteArray &bytes)
 {
     const QByteArray text = asUtf8(bytes);
     return !text.contains('\0') && std::ranges::all_of(text.split('\n'), [](const QByteArray &line) {
-        return line.split('#').front().isValidUtf8();
+        return line.isValidUtf8() || line.trimmed().startsWith('#');
     });
 }
 

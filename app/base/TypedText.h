@@ -13,9 +13,9 @@ namespace rollcall {
 /// The same characters in UTF-8, without a byte order mark. Only such a mark tells of another encoding. What cannot be
 /// decoded is left as it is. For formats in which every character counts.
 QByteArray asUtf8(const QByteArray &bytes);
-/// Whether asUtf8() gives text; what follows a `#` on its line may be in any encoding. If not, tell the user `NotUtf8`.
+/// Whether asUtf8() gives text; a line that begins with `#` may be in any encoding. If not, tell the user `NotUtf8`.
 bool isReadableText(const QByteArray &bytes);
-inline constexpr QLatin1StringView NotUtf8{"it is not text, or not UTF-8"};
+inline constexpr QLatin1StringView NotUtf8{"it is not UTF-8 text; if it is text, save it as UTF-8"};
 
 /// Pasted text as if it had been typed: lines end in `\n`, every kind of space is a plain one, and invisible characters
 /// are gone. Tabs, indentation and the number of lines stay.

@@ -124,7 +124,8 @@ QString manualPage(const QString &topic)
     QString letters; // `rollback` also finds "Roll back"
     for (const QChar letter : topic)
         letters += QRegularExpression::escape(QString(letter)) + u" ?"_s;
-    const QRegularExpression heading(uR"((?mi)^##+ (.*\b%1.*))"_s.arg(letters));
+    const QRegularExpression heading(
+        uR"((?mi)^##+ (.*\b(?:%1|%2\b).*))"_s.arg(QRegularExpression::escape(topic), letters));
     QStringList sections;
     for (const QString &file : manualFiles()) {
         const QString markdown = markdownOf(file);

@@ -231,7 +231,7 @@ const QColor &Colours::surface(State state) const
 
 QColor Colours::chartLine(int index) const
 {
-    // Amber and crimson come last, because they look like a warning and a fault.
+    // Those that look most like a warning or a fault come last.
     static constexpr std::array<QRgb, LineColours> Light{0x275fe5, 0x9e4bd0, 0x027a8f, 0x40454c,
                                                          0x40308f, 0x565410, 0xa75d00, 0xb03070};
     static constexpr std::array<QRgb, LineColours> Dark{0x6c9bff, 0xc592e9, 0x30c8bc, 0xd5d9de,

@@ -14,7 +14,6 @@
 #include <QScrollBar>
 #include <QTimer>
 #include <QToolTip>
-#include <ranges>
 
 namespace rollcall {
 
@@ -161,16 +160,25 @@ void BoardView::relayout()
         Q_EMIT contentHeightChanged();
 }
 
+QString BoardView::loadHeading() const
+{
+    bool hasThreads = false, hasGoroutines = false;
+    for (int row = 0; row < m_model.rowCount(); ++row) {
+        if (const TargetId id = m_model.target(row); id.isValid()) {
+            hasThreads = hasThreads || m_model.state(row).target(id).threads;
+            hasGoroutines = hasGoroutines || m_model.state(row).target(id).goroutines;
+        }
+    }
+    return !hasThreads ? tr("Goroutines") : hasGoroutines ? tr("Load") : tr("Threads");
+}
+
 bool BoardView::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched != m_columns)
         return QListView::eventFilter(watched, event);
     if (event->type() == QEvent::Paint) {
         QPainter painter(m_columns);
-        const bool hasThreads = std::ranges::any_of(std::views::iota(0, m_model.rowCount()), [this](int row) {
-            return m_model.tile(row) && m_model.tile(row)->hasThreads;
-        });
-        m_fit->large.paintColumns(painter, m_columns->rect(), hasThreads);
+        m_fit->large.paintColumns(painter, m_columns->rect(), loadHeading());
     }
     return false;
 }

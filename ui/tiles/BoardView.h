@@ -78,6 +78,7 @@ protected:
 private:
     void restyle();
     void relayout();
+    QString loadHeading() const;
     void updateCaptions();
     void paintCaptions(QPainter &painter) const;
     /// Repaints all tiles if their scale has changed.

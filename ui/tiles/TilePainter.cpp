@@ -278,7 +278,7 @@ void TilePainter::paintTileTexts(QPainter &painter, const QRect &rect, const Til
         sparkline(painter, middle, layout.sparkline.height(), tile, scale);
 }
 
-void TilePainter::paintColumns(QPainter &painter, const QRect &rect, bool hasThreads) const
+void TilePainter::paintColumns(QPainter &painter, const QRect &rect, const QString &load) const
 {
     const TileLayout layout = TileLayout::make(Density::List, m_metrics, rect.width());
     const auto heading = [&](const QRect &column, Qt::AlignmentFlag side, const QString &name) {
@@ -289,7 +289,7 @@ void TilePainter::paintColumns(QPainter &painter, const QRect &rect, bool hasThr
     heading(layout.word, Qt::AlignLeft, Tile::tr("State"));
     heading(layout.product, Qt::AlignLeft, Tile::tr("Product"));
     heading(layout.latency, Qt::AlignRight, Tile::tr("Latency"));
-    heading(layout.load, Qt::AlignRight, hasThreads ? Tile::tr("Threads") : Tile::tr("Goroutines"));
+    heading(layout.load, Qt::AlignRight, load);
     heading(layout.sparkline, Qt::AlignLeft, Tile::tr("30 min"));
     heading(layout.reason, Qt::AlignLeft, Tile::tr("Reason"));
     heading(layout.corner, Qt::AlignRight, Tile::tr("Note"));

@@ -41,7 +41,7 @@ public:
     void paint(QPainter &painter, const QRect &rect, const TileContent &tile, const Look &look) const;
     void paintHeader(QPainter &painter, const QRect &rect, const SectionContent &section) const;
     /// The names of a list's columns.
-    void paintColumns(QPainter &painter, const QRect &rect, bool hasThreads) const;
+    void paintColumns(QPainter &painter, const QRect &rect, const QString &load) const;
 
 private:
     struct Face

@@ -108,7 +108,7 @@ public:
             return opened.error();
         const std::shared_ptr<ZipArchive> zip = std::move(opened).value();
         if (zip->entries().empty())
-            return Error{u"bundle.unreadable"_s, path + u": it holds no files, and links are not followed"_s};
+            return Error{u"bundle.unreadable"_s, path + u": it holds no regular files"_s};
         for (const ZipEntry &entry : zip->entries())
             add({folder + entry.path, entry.size, [zip, inner = entry.path] { return zip->read(inner); }}, 1,
                 unpacking);

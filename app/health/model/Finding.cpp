@@ -88,6 +88,7 @@ const std::vector<Code> &allCodes()
 {
     static const std::vector<Code> codes = [] {
         std::vector<Code> result;
+        result.reserve(CodeCount);
         for (std::size_t code = 0; code < CodeCount; ++code)
             result.push_back(static_cast<Code>(code));
         return result;

@@ -108,7 +108,7 @@ Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
     case Gap::NotSent:
         return {QT_TRANSLATE_NOOP("Wording", "cannot be asked from here")};
     case Gap::Rejected:
-        return {QT_TRANSLATE_NOOP("Wording", "credentials rejected"), QT_TRANSLATE_NOOP("Wording", "replace them")};
+        return {QT_TRANSLATE_NOOP("Wording", "credentials rejected"), QT_TRANSLATE_NOOP("Wording", "see the finding")};
     case Gap::Forbidden:
         return {QT_TRANSLATE_NOOP("Wording", "access denied"),
                 coverage.aspect >= Aspect::Jobs ? nullptr : QT_TRANSLATE_NOOP("Wording", "see the finding")};

@@ -81,8 +81,8 @@ QString RecorderMachine::obstacleIn(const Answers &answers, const QVersionNumber
         return tr("A service cannot have this name. Try “%1”.").arg(serviceName(m_place.name));
     if (version.isNull())
         return tr("Rollcall is not installed there, or does not start.");
-    if (version <
-        QVersionNumber(QVersionNumber::fromString(ROLLCALL_VERSION).segments().first(2))) // it would refuse new keys
+    // An older release would refuse what this one writes into a cluster file. Patches add nothing to it.
+    if (version < QVersionNumber(QVersionNumber::fromString(ROLLCALL_VERSION).segments().first(2)))
         return tr("Rollcall %1 is too old for this. Upgrade it there first.").arg(version.toString());
     if (!answers.contains(u"systemd"_s))
         return tr("systemd runs no services for %1 there.").arg(answers.value(u"user"_s));

@@ -205,6 +205,7 @@ TEST_F(UsersTest, ASmallSiteShowsWhatWorkedLastAndWhereItWasSeen)
     EXPECT_TRUE(table().isColumnHidden(UsersModel::PerMinute));
     EXPECT_THAT(spoken("post", UsersModel::LastWorked), ContainsRegex("[0-9] s ago"));
     EXPECT_THAT(spoken("post", UsersModel::SeenIn), ContainsRegex("est post"));
+    EXPECT_THAT(spoken("webapp", UsersModel::SeenIn), ContainsRegex("est request"));
     EXPECT_FALSE(users().marks(rowOf("post")).empty());
     EXPECT_EQ(rowOf("search"), -1);
 }

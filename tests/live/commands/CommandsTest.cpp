@@ -325,6 +325,10 @@ TEST(HelpTopics, AnyOtherWordIsLookedUpInTheHeadings)
     Program found({u"help"_s, u"Certificate"_s});
     EXPECT_EQ(found.status(), 0);
     EXPECT_TRUE(found.out.contains("Fix certificate problems\n---") && found.out.contains("Certificates\n---"));
+    Program apart({u"help"_s, u"rollback"_s});
+    EXPECT_EQ(apart.status(), 0);
+    EXPECT_TRUE(apart.out.startsWith("Roll back"));
+    EXPECT_EQ(Program({u"help"_s, u"acl"_s}).status(), 3) << "not in \"a cluster\"";
     EXPECT_EQ(Program({u"help"_s, u"(.*"_s}).status(), 3);
 }
 

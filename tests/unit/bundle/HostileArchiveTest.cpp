@@ -111,7 +111,7 @@ TEST_F(HostileArchiveTest, SkipsLinksAndDevices)
                                  {.name = "a.log", .content = "x"}})),
               QStringList{u"a.log=x"_s});
     store(output, forgedZip({{.name = "a.log", .content = "/var/log/a.log", .mode = 0120777}}));
-    EXPECT_EQ(openFiles({output}).error().message, output + u": it holds no files, and links are not followed"_s);
+    EXPECT_EQ(openFiles({output}).error().message, output + u": it holds no regular files"_s);
 }
 
 TEST_F(HostileArchiveTest, SaysWhatCannotBeRead)

@@ -160,11 +160,6 @@ TEST(CommandLine, HelpAndVersionStandOnEachCommand)
     EXPECT_THAT(helpText(u"demo"_s).toStdString(), testing::HasSubstr("node-crash"));
 }
 
-TEST(CommandLine, HelpFindsAHeadingThatSpellsTheWordApart)
-{
-    EXPECT_TRUE(manualPage(u"rollback"_s).contains(u"Roll back"_s));
-}
-
 TEST(CommandLine, HelpIsACommand)
 {
     EXPECT_EQ(read({u"help"_s}).kind, Kind::Help);

@@ -72,7 +72,7 @@ TEST_F(SettingsFiles, OnlyCommentsMayBeInAnotherEncoding)
 {
     EXPECT_EQ(read("# M\xfcller\n" + ruby), read(ruby));
     EXPECT_EQ(read("# M\xfcller\n" + toml, u"deployment.toml"_s), read(toml, u"deployment.toml"_s));
-    EXPECT_EQ(read("external_url 'https://m\xfcller.example'\n").reason, u"it is not text, or not UTF-8"_s);
+    EXPECT_THAT(read("gitlab_rails['smtp_password'] = 'abc#\xfcxyz'\n").reason.toStdString(), HasSubstr("not UTF-8"));
 }
 
 TEST_F(SettingsFiles, SecretsAreComparedButNotKept)

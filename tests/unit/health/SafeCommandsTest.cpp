@@ -62,7 +62,7 @@ TEST_F(SafeCommands, NoneShowsTheDataSourceThatALogQuotes)
                 if (product != "mattermost"_L1 || !readsLog)
                     continue;
                 EXPECT_EQ(run(step.command), "") << step.command.toStdString();
-                saving += run(u"cat *.log; rm *.log"_s).find("refused") != std::string::npos ? 1 : 0;
+                saving += run(u"cat *.log; rm *.log"_s).contains("refused") ? 1 : 0;
             }
         }
     }

@@ -233,7 +233,6 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     if (const auto load = target.goroutines ? target.goroutines : target.threads)
         tile.load = words::count(*load);
     tile.loadWords = words::load(target);
-    tile.hasThreads = target.threads && !target.goroutines;
 
     if (tile.isNode && isSingleServer(cluster) && std::ranges::any_of(target.facts.settings, [](const auto &each) {
             return each.second.value.isEnterpriseBuild == false;

@@ -57,8 +57,7 @@ struct TileContent
     QString latency;      ///< empty if unknown
     QString load;         ///< number of goroutines or threads
     QString loadWords;    ///< the same with its unit
-    bool hasThreads = false;
-    QString reason; ///< the cause of its state
+    QString reason;       ///< the cause of its state
     int moreReasons = 0;
     QString silence; ///< why its problems notify nobody; empty if they do
     QString corner;  ///< age, or time of the last contact; empty if neither matters

@@ -16,6 +16,12 @@ using namespace Qt::StringLiterals;
 namespace {
 constexpr qint64 MsPerMinute = 60'000;
 constexpr double BusyPerMinute = 200;
+
+bool isRequestedByRollcall(const ActivityState &activity)
+{
+    return activity.type->row.contains(u"check");
+}
+
 } // namespace
 
 UsersModel::UsersModel(QObject *parent)
@@ -65,6 +71,8 @@ TextTable::Row UsersModel::smallRowFor(const ActivityState &activity) const
         if (names.contains(witness))
             seen << names[witness];
     }
+    if (isRequestedByRollcall(activity))
+        seen << tr("test request");
     Row made = rowFor(activity);
     made.cells.resize(LastWorked);
     made.cells.resize(SeenIn);
@@ -90,7 +98,7 @@ QString UsersModel::dropUntried()
         if (each.level != ActivityState::Level::Unknown || each.lack == ActivityState::Lack::Successes ||
             each.perMinute > 0 || (each.lastSuccess.isValid() && each.lastSuccess.secsTo(m_now) < 3600))
             return false;
-        if (isSeen && !each.type->hasConnections)
+        if (isSeen && !each.type->hasConnections && !isRequestedByRollcall(each))
             untried << activityTitle(*each.type, words::wording());
         return true;
     });

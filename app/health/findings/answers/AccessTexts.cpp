@@ -90,12 +90,12 @@ public:
     static QString hint(const FindingText &s) { return s.word(u"detail"); }
 
     static constexpr StepText rejectedByAll[] = {
-        {QT_TR_NOOP("See whether the token is still active.\nRevoked or disabled: create a new one, preferably for a "
-                    "bot account, which needs no personal tokens; active: see whether a proxy drops the header "
-                    "Authorization."),
+        {QT_TR_NOOP("In Mattermost, see whether the token is still active: under Integrations for a bot, otherwise "
+                    "under Profile, Security. If not, create a new one, preferably for a bot account."),
          nullptr,
          Where::Here,
          {docs::Integrations, "Enable personal access tokens"}},
+        {QT_TR_NOOP("If it is active, see whether a proxy in front of the node drops the header Authorization.")},
     };
     static constexpr StepText rejectedByGitLab[] = {
         {QT_TR_NOOP("Create a new token with the scope read_user, and store it where the cluster file expects it.")},
