@@ -114,7 +114,7 @@ class Scenes:
         self.host.run('systemctl daemon-reload')
 
     def test_stopped_masked_and_disabled(self):
-        for fault, headline in (('stop', 'connection refused'), ('mask --now', 'is masked'),
+        for fault, headline in (('stop', 'was stopped'), ('mask --now', 'is masked'),
                                 ('mask --runtime --now', 'is masked'), ('disable --now', 'not enabled at boot')):
             self.host.run(f'systemctl {fault} mattermost')
             self.assert_mended_by(*self.diagnose(headline))
@@ -181,7 +181,7 @@ class Scenes:
     def test_sudo_with_a_password_and_a_paste_instead(self):
         self.host.run('''mkdir /opt/mattermost/config; sed -i s/NOPASSWD:/PASSWD:/ /etc/sudoers
             echo '{"FileSettings": {"Directory": "/opt/storage/uploads"}}' >/opt/mattermost/config/config.json''')
-        self.assertIn('NOPASSWD', self.plan_backup())
+        self.assertIn('does not work without a password', self.plan_backup())
         self.desktop.output(self.desktop.program, 'audit', self.site.file, '--host-script', self.site.shared / 'look')
         paste = self.host.run('sh /srv/look app1')
         self.assertIn('/opt/storage/uploads', self.plan_backup('--json', '--host-output', '-', paste=paste))
