@@ -27,8 +27,9 @@ class Scenes:
 
         def run(made, name):
             command, = next(each['commands'] for each in made['steps'] if each['id'] == 'gl1.' + name)
-            return self.db1.as_admin('cd /; ' + command.replace('gitlab-psql', '-u postgres psql mattermost').replace(
-                '/var/opt/gitlab/postgresql/data', '/var/lib/postgresql'))
+            command = command.replace('gitlab-psql', 'runuser -u postgres -- psql mattermost')
+            command = command.replace('/var/opt/gitlab/postgresql/data', '/var/lib/postgresql')
+            return self.db1.as_admin('cd /; ' + command)
 
         print('stop gl1\nupgrade gl1 17.8.7\nstart gl1', file=demo.stdin, flush=True)
         wait_for(lambda: '17.8.7' in self.rollcall('check', '--json'), 'the older version')
