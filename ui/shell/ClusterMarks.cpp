@@ -23,7 +23,6 @@ ClusterMarks::ClusterMarks(const OpenClusters &clusters, const Theme &theme, QWi
         QToolButton *button = m_buttons.emplace_back(new QToolButton(this));
         button->setObjectName(u"clusterMark%1"_s.arg(i));
         button->setAutoRaise(true);
-        button->setFocusPolicy(Qt::NoFocus); // the chooser's menu has the same for the keyboard
         connect(button, &QToolButton::clicked, this, [this, i] { Q_EMIT chosen(m_keys[i]); });
         line->addWidget(button);
     }

@@ -229,77 +229,60 @@ GateResult evaluateGate(const Gate &gate, const ClusterState &state, const GateC
     return result;
 }
 
-std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state, const GateContext &context)
+std::set<TargetId> wantedFor(const Gate &gate, const ClusterState &state, const GateContext &context)
 {
-    using Kind = WantedAnswer::Kind;
     const GateResult result = evaluateGate(gate, state, context);
     if (result.holds() || result.isForPerson || isOfPerson(gate.kind))
         return {};
     const Gate present = gates::withPresentPods(gate, state);
     const gates::Judging judging(present, state, context);
-    std::vector<WantedAnswer> wanted;
-    const auto ofNodes = [&](Kind kind) {
-        for (const TargetState *node : judging.nodes) {
-            if (node)
-                wanted.push_back({kind, node->id});
-        }
-    };
-    const auto ofAll = [&](Kind kind) {
-        for (const TargetStatePtr &target : state.targets) {
-            if (target->settings.isNode() && target->facts.reachability.isLive())
-                wanted.push_back({kind, target->id});
-        }
-    };
+    std::set<TargetId> wanted;
     switch (gate.kind) {
     case GateKind::Stopped:
         if (state.file->kubernetes)
-            wanted.push_back({Kind::Health, state.file->workloadId()});
-        ofNodes(Kind::Health);
-        break;
+            wanted.insert(state.file->workloadId());
+        [[fallthrough]];
     case GateKind::Restarted:
     case GateKind::Version:
     case GateKind::Clocks:
-        ofNodes(Kind::Health);
+    case GateKind::SafeToStart:
+    case GateKind::Healthy:
+    case GateKind::Migrations:
+    case GateKind::Goroutines:
+    case GateKind::Drained:
+    case GateKind::PluginOff:
+    case GateKind::PluginOn:
+        for (const TargetState *node : judging.nodes) {
+            if (node)
+                wanted.insert(node->id);
+        }
         break;
     case GateKind::RolledOut:
         if (state.file->kubernetes)
-            wanted.push_back({Kind::Health, state.file->workloadId()});
-        break;
-    case GateKind::SafeToStart:
-    case GateKind::Healthy:
-        ofNodes(Kind::ThoroughHealth);
+            wanted.insert(state.file->workloadId());
         break;
     case GateKind::SameConfiguration:
     case GateKind::ConfigurationChanged:
     case GateKind::InCluster:
     case GateKind::LeftCluster:
-        ofAll(Kind::Membership);
-        break;
-    case GateKind::Migrations:
-        ofNodes(Kind::Schema);
+        for (const TargetStatePtr &target : state.targets) {
+            if (target->settings.isNode() && target->facts.reachability.isLive())
+                wanted.insert(target->id);
+        }
         break;
     case GateKind::BackgroundMigrations:
         for (const TargetStatePtr &target : state.targets) {
             if (gates::awaitsBackgroundMigrations(judging, *target))
-                wanted.push_back({Kind::Schema, target->id});
+                wanted.insert(target->id);
         }
-        break;
-    case GateKind::Goroutines:
-    case GateKind::Drained:
-        ofNodes(Kind::Metrics);
         break;
     case GateKind::OutOfProxy:
     case GateKind::InProxy:
     case GateKind::UsersServed:
-        if (judging.proxy) {
-            const int missing = gates::connectionsWanted(state) - gates::connectionsSeen(judging);
-            wanted.push_back({Kind::ProxyConnections, judging.proxy->id, std::max(1, missing)});
-        }
-        break;
     case GateKind::ProxyDown:
     case GateKind::ProxyUp:
         if (judging.proxy)
-            wanted.push_back({Kind::Health, judging.proxy->id});
+            wanted.insert(judging.proxy->id);
         break;
     case GateKind::CaughtUp:
     case GateKind::NoWriters:
@@ -308,11 +291,7 @@ std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state,
     case GateKind::NoOpenTransactions:
     case GateKind::Promoted:
         for (const TargetStatePtr &server : databasesOf(state))
-            wanted.push_back({Kind::Health, server->id});
-        break;
-    case GateKind::PluginOff:
-    case GateKind::PluginOn:
-        ofNodes(Kind::Plugins);
+            wanted.insert(server->id);
         break;
     case GateKind::CallsCounted:
     case GateKind::CallsJudged:

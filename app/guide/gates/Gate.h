@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace rollcall {
@@ -168,25 +169,7 @@ QString verdictName(GateResult::Verdict verdict); ///< `holds`, `not-yet`, `unkn
 /// Pure: the same arguments give the same result. Total for any state, also when nodes are missing from its file.
 GateResult evaluateGate(const Gate &gate, const ClusterState &state, const GateContext &context);
 
-/// An answer that a gate waits for and that the ordinary rhythm would bring late, or never. The watch asks for it
-/// earlier; nothing breaks if it does not.
-struct WantedAnswer
-{
-    enum class Kind {
-        Health,         ///< the plain health question
-        ThoroughHealth, ///< the one that asks database and file store
-        Membership,     ///< the member list
-        Schema,         ///< the applied migrations
-        Metrics,
-        Plugins,
-        ProxyConnections, ///< `count` fresh connections through the proxy
-    };
-    Kind kind = Kind::Health;
-    TargetId target = {};
-    int count = 1;
-    auto operator<=>(const WantedAnswer &) const = default;
-};
-/// What is still missing to judge the gate; empty once it holds.
-std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state, const GateContext &context);
+/// The targets whose next answers the gate waits for, so that the watch can ask them early. Empty once it holds.
+std::set<TargetId> wantedFor(const Gate &gate, const ClusterState &state, const GateContext &context);
 
 } // namespace rollcall

@@ -95,7 +95,5 @@ const DatabaseFact::Session *oldestTransaction(const DatabaseFact &status);
 
 /// How many fresh connections have to miss a node until it is out: 20, or more where there are many nodes.
 int connectionsWanted(const ClusterState &state);
-/// Since then, of the kind that tells most.
-int connectionsSeen(const Judging &judging);
 
 } // namespace rollcall::gates

@@ -50,6 +50,15 @@ std::vector<Connections> allRecent(const Judging &judging)
             recent(judging, judging.proxy->websocketConnections, wanted)};
 }
 
+/// Since then, of the kind that tells most.
+int connectionsSeen(const Judging &judging)
+{
+    std::size_t most = 0;
+    for (const Connections &connections : allRecent(judging))
+        most = std::max(most, connections.size());
+    return static_cast<int>(most);
+}
+
 GateResult withoutProxy()
 {
     return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "The cluster file names no proxy (publicUrl)."), {},
@@ -240,14 +249,6 @@ int connectionsWanted(const ClusterState &state)
 {
     return std::clamp(connectionsToJudge(state.file->nodes.size()), FewestConnections,
                       static_cast<int>(ProxyDistribution::Longest));
-}
-
-int connectionsSeen(const Judging &judging)
-{
-    std::size_t most = 0;
-    for (const Connections &connections : allRecent(judging))
-        most = std::max(most, connections.size());
-    return static_cast<int>(most);
 }
 
 GateResult outOfProxy(const Judging &judging)

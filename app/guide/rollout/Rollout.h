@@ -122,8 +122,8 @@ public:
 
     /// What the watch is to be told (Watch::expect()) and other processes are to know. Changes with changed().
     PlannedWork expectations() const;
-    /// What the current gates wait for; see WantedAnswer.
-    std::vector<WantedAnswer> wanted() const;
+    /// The targets whose answers the current gates wait for.
+    std::set<TargetId> wanted() const;
     /// How to undo the steps that were begun, each once: safe when followed from the first to the last.
     std::vector<const ProcedureStep *> remainingUndo() const;
     /// For what is left, by how long the nodes before took. Absent before the first one is done.

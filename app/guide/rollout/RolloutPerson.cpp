@@ -222,25 +222,15 @@ PlannedWork Rollout::expectations() const
     return work;
 }
 
-std::vector<WantedAnswer> Rollout::wanted() const
+std::set<TargetId> Rollout::wanted() const
 {
-    std::vector<WantedAnswer> wanted;
+    std::set<TargetId> wanted;
     if (!m_cluster || m_state.isOver())
         return wanted;
     const std::map<QString, TimePoint> stopped = stoppedNodes();
     for (const GateStatus &each : m_gates) {
-        if (!awaits(each))
-            continue;
-        for (const WantedAnswer &answer :
-             wantedFor(each.gate, *m_cluster, contextOf(each.gate, each.isEntry, stopped))) {
-            const auto same = std::find_if(wanted.begin(), wanted.end(), [&answer](const WantedAnswer &known) {
-                return known.kind == answer.kind && known.target == answer.target;
-            });
-            if (same == wanted.end())
-                wanted.push_back(answer);
-            else
-                same->count = std::max(same->count, answer.count);
-        }
+        if (awaits(each))
+            wanted.merge(wantedFor(each.gate, *m_cluster, contextOf(each.gate, each.isEntry, stopped)));
     }
     return wanted;
 }

@@ -304,12 +304,12 @@ void RolloutSession::probeEarly()
         m_testedAt = now;
         m_cluster.testNow();
     }
-    for (const WantedAnswer &wanted : m_rollout->wanted()) {
-        const auto last = m_probed.find(wanted.target);
+    for (const TargetId target : m_rollout->wanted()) {
+        const auto last = m_probed.find(target);
         if (last != m_probed.end() && now - last->second < BetweenProbes)
             continue;
-        m_probed.insert_or_assign(wanted.target, now);
-        m_cluster.probeNow(wanted.target);
+        m_probed.insert_or_assign(target, now);
+        m_cluster.probeNow(target);
     }
 }
 

@@ -377,9 +377,8 @@ TEST_F(GateTest, OutOfTheProxyTakesTwentyConnectionsSinceThen)
 {
     begin();
     EXPECT_EQ(verdict(GateKind::OutOfProxy), Unknown);
-    const std::vector<WantedAnswer> wanted = wantedFor(gate(GateKind::OutOfProxy), *m_cluster.last, m_context);
-    ASSERT_EQ(wanted.size(), 1U);
-    EXPECT_EQ(wanted[0], (WantedAnswer{WantedAnswer::Kind::ProxyConnections, m_cluster.bench.file.proxyId(), 20}));
+    EXPECT_EQ(wantedFor(gate(GateKind::OutOfProxy), *m_cluster.last, m_context),
+              std::set{m_cluster.bench.file.proxyId()});
     sweep();
     EXPECT_EQ(verdict(GateKind::OutOfProxy), NotYet);
     m_cluster.node(u"app2"_s).isInProxy = false;
