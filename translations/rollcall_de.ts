@@ -22729,6 +22729,10 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
         <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
         <translation>Gesammelt, aber noch nicht gespeichert. Verborgene Geheimnisse und persönliche Angaben: %1.</translation>
     </message>
+    <message>
+        <source>Missing or incomplete: %1</source>
+        <translation>Fehlt oder ist unvollständig: %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -28976,6 +28980,14 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
     <message>
         <source>No earlier event in this range</source>
         <translation>Kein früheres Ereignis in diesem Zeitraum</translation>
+    </message>
+    <message>
+        <source>This server&apos;s goroutines are not being counted.</source>
+        <translation>Die Goroutinen dieses Servers werden nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>Einrichtung öffnen</translation>
     </message>
 </context>
 <context>

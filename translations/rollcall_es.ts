@@ -22729,6 +22729,10 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
         <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
         <translation>Recopilado, pero aún sin guardar. Secretos y datos personales ocultados: %1.</translation>
     </message>
+    <message>
+        <source>Missing or incomplete: %1</source>
+        <translation>Falta o está incompleto: %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -28976,6 +28980,14 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
     <message>
         <source>No earlier event in this range</source>
         <translation>No hay eventos anteriores en este periodo</translation>
+    </message>
+    <message>
+        <source>This server&apos;s goroutines are not being counted.</source>
+        <translation>No se están contando las goroutines de este servidor.</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>Abrir Accesos</translation>
     </message>
 </context>
 <context>

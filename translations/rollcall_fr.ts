@@ -22729,6 +22729,10 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
         <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
         <translation>Collecté, mais pas encore enregistré. Secrets et données personnelles masqués&#xa0;: %1.</translation>
     </message>
+    <message>
+        <source>Missing or incomplete: %1</source>
+        <translation>Manquant ou incomplet : %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -28976,6 +28980,14 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
     <message>
         <source>No earlier event in this range</source>
         <translation>Aucun événement antérieur sur cette période</translation>
+    </message>
+    <message>
+        <source>This server&apos;s goroutines are not being counted.</source>
+        <translation>Les goroutines de ce serveur ne sont pas comptées.</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>Ouvrir la page Accès</translation>
     </message>
 </context>
 <context>

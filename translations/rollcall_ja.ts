@@ -22485,6 +22485,10 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
         <source>Collected, but not saved yet. Secrets and personal details hidden: %1.</source>
         <translation>収集しましたが、まだ保存していません。伏せたシークレットと個人情報: %1 件。</translation>
     </message>
+    <message>
+        <source>Missing or incomplete: %1</source>
+        <translation>欠けているか不完全: %1</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -28723,6 +28727,14 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
     <message>
         <source>No earlier event in this range</source>
         <translation>この範囲にこれより前のイベントはありません</translation>
+    </message>
+    <message>
+        <source>This server&apos;s goroutines are not being counted.</source>
+        <translation>このサーバーの goroutine 数は計測されていません。</translation>
+    </message>
+    <message>
+        <source>Open Setup</source>
+        <translation>セットアップを開く</translation>
     </message>
 </context>
 <context>

@@ -14,7 +14,6 @@ using namespace rollcall::fuzz;
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
 {
     const QByteArray bytes(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
-    const std::atomic<bool> isCancelled = false;
     QTemporaryFile file;
     require(file.open() && file.write(bytes) == bytes.size() && file.flush());
     if (const auto archive = ZipArchive::open(file.fileName())) {
@@ -22,8 +21,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
         for (const ZipEntry &entry : archive.value()->entries()) {
             require(!entry.path.startsWith(u'/') && !entry.path.split(u'/').contains(QStringLiteral("..")));
             require(paths.insert(pathKey(entry.path)).second);
+            archive.value()->read(entry.path)->skip(entry.size);
         }
-        static_cast<void>(archive.value()->checkContent(isCancelled));
     }
     if (const Result<Manifest> manifest = Manifest::parse(bytes)) {
         const QByteArray written = manifest.value().toJson();

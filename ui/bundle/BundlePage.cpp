@@ -355,11 +355,11 @@ QString BundlePage::gapsText(const BundleJob &job)
             reasons << item.reason;
         }
     }
-    int lacking = 0;
+    QStringList lacking;
     for (const BundleFile &file : job.files()) {
         if (file.status == BundleFile::Status::Ok || (unreached.contains(file.node) && file.source.startsWith(u"ssh ")))
             continue;
-        ++lacking;
+        lacking << Wording::plain(u"%1 (%2)"_s.arg(file.path, file.reason), 300);
         hasOthers = hasOthers || file.status == BundleFile::Status::Refused;
     }
     reasons.removeDuplicates();
@@ -368,8 +368,9 @@ QString BundlePage::gapsText(const BundleJob &job)
         lines << tr("ssh failed on %n node(s): %1", nullptr, int(unreached.size()))
                      .arg(Wording::plain(reasons.join(u"; "), 300));
     const bool isUnexplained = job.phase() == BundleJob::Phase::Finished && lines.isEmpty();
-    if ((hasOthers && lacking > 0) || isUnexplained)
-        lines << tr("%n part(s) are missing or incomplete.", nullptr, lacking);
+    if ((hasOthers && !lacking.isEmpty()) || isUnexplained)
+        lines << (lacking.size() == 1 ? tr("Missing or incomplete: %1").arg(lacking.front())
+                                      : tr("%n part(s) are missing or incomplete.", nullptr, int(lacking.size())));
     return lines.join(u'\n');
 }
 

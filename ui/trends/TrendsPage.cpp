@@ -3,6 +3,7 @@
 #include "ui/trends/TrendsPage.h"
 
 #include "base/Utc.h"
+#include "health/model/SiteShape.h"
 #include "history/samples/ObservationSamples.h"
 #include "platform/SavedFile.h"
 #include "ui/charts/TimeChart.h"
@@ -48,6 +49,8 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     connect(&m_model, &TrendsModel::chartsChanged, this, &TrendsPage::showCharts);
     connect(&m_tools->views(), &SegmentedSwitch::currentChanged, this, &TrendsPage::showView);
     connect(m_stacks, &StacksView::announced, this, &Page::announced);
+    connect(m_notices, &NoticeBar::actionWanted, this,
+            [this] { Q_EMIT wanted({.page = u"setup"_s, .search = u"goroutines"_s}); });
     connect(&m_model, &TrendsModel::rangeChanged, this, &TrendsPage::showContents);
     connect(&m_model, &TrendsModel::targetsChanged, this, &TrendsPage::showContents);
     connect(m_tools, &TrendsToolbar::thresholdWanted, this, &TrendsPage::editThreshold);
@@ -137,12 +140,15 @@ void TrendsPage::showStage()
 {
     const TrendsModel::Stage stage = m_model.stage();
     const bool hasData = stage == TrendsModel::Stage::Data;
-    QStringList notices;
+    std::vector<NoticeBar::Notice> notices;
     if (m_cluster.isOpen()) {
         if (!m_clusters.notice(m_cluster).isEmpty())
-            notices << m_clusters.notice(m_cluster);
+            notices.push_back({m_clusters.notice(m_cluster)});
         if (hasData && !m_model.trouble().isEmpty())
-            notices << m_model.trouble();
+            notices.push_back({m_model.trouble()});
+        if (const ClusterStatePtr state = m_clusters.state(m_cluster);
+            !m_clusters.isRecorded() && isFreeServer(*state) && !StacksView::isOffered(state->targets.front()))
+            notices.push_back({tr("This server's goroutines are not being counted."), tr("Open Setup")});
     }
     m_notices->setNotices(notices);
     m_tools->showRange();

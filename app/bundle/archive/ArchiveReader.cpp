@@ -38,29 +38,11 @@ public:
         const Result<QByteArray> text = read(Manifest::FileName, LargestManifest);
         return text ? Manifest::parse(text.value()) : text.error();
     }
-    /// Lists the files; those of another program without a manifest.
-    void list();
 
 private:
     std::unique_ptr<ZipArchive> m_archive;
-    std::vector<BundleFile> m_files;
+    std::vector<BundleFile> m_files; ///< stays empty: files are checked by the manifest
 };
-
-void ArchiveContent::list()
-{
-    std::map<QString, qint64> sizes;
-    for (const ZipEntry &entry : m_archive->entries())
-        sizes[entry.path] = entry.size;
-    m_files = listedFiles(*this, std::move(sizes));
-}
-
-Result<std::unique_ptr<ArchiveContent>> openContent(const QString &path)
-{
-    Result<std::unique_ptr<ZipArchive>> archive = ZipArchive::open(path);
-    if (!archive)
-        return archive.error();
-    return std::make_unique<ArchiveContent>(std::move(archive).value());
-}
 
 QByteArray digestOf(QIODevice &device)
 {
@@ -91,23 +73,12 @@ QString differenceTo(const Manifest &manifest, const ArchiveContent &content, co
 
 } // namespace
 
-Result<std::unique_ptr<BundleContent>> openArchive(const QString &path, const std::atomic<bool> &isCancelled)
-{
-    Result<std::unique_ptr<ArchiveContent>> content = openContent(path);
-    if (!content)
-        return content.error();
-    if (Result<void> checked = content.value()->archive().checkContent(isCancelled); !checked)
-        return checked.error();
-    content.value()->list();
-    return std::unique_ptr<BundleContent>(std::move(content).value());
-}
-
 Result<void> verifyArchive(const QString &path, const std::atomic<bool> &isCancelled)
 {
-    const Result<std::unique_ptr<ArchiveContent>> opened = openContent(path);
+    Result<std::unique_ptr<ZipArchive>> opened = ZipArchive::open(path);
     if (!opened)
         return opened.error();
-    const ArchiveContent &content = *opened.value();
+    const ArchiveContent content(std::move(opened).value());
     const Result<Manifest> manifest = content.manifest();
     QFile file(path);
     const QByteArray expected = file.open(QFile::ReadOnly) ? sealOf(file) : QByteArray();

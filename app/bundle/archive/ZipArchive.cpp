@@ -16,8 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype PartSize = qsizetype{1} << 16;
-
 class ZipReader final : public ContentDevice
 {
 public:
@@ -124,19 +122,6 @@ std::unique_ptr<QIODevice> ZipArchive::read(const QString &path) const
 {
     const auto found = std::ranges::find(m_entries, path, &ZipEntry::path);
     return found == m_entries.end() ? nullptr : std::make_unique<ZipReader>(m_zip, found->index, found->size);
-}
-
-Result<void> ZipArchive::checkContent(const std::atomic<bool> &isCancelled) const
-{
-    QByteArray part(PartSize, Qt::Uninitialized);
-    for (const ZipEntry &entry : m_entries) {
-        const std::unique_ptr<QIODevice> device = read(entry.path);
-        while (!isCancelled && device->read(part.data(), PartSize) > 0) {
-        }
-        if (hasFailed(*device))
-            return malformed(m_path, entry.path + u" is damaged"_s);
-    }
-    return {};
 }
 
 } // namespace rollcall

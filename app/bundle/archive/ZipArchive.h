@@ -5,7 +5,6 @@
 #include "base/Result.h"
 
 #include <QIODevice>
-#include <atomic>
 #include <memory>
 #include <vector>
 
@@ -36,8 +35,6 @@ public:
     const std::vector<ZipEntry> &entries() const { return m_entries; }
     /// Null if there is no such file. Checks size and checksum; see ContentDevice for errors.
     std::unique_ptr<QIODevice> read(const QString &path) const;
-    /// Reads everything once. Error `bundle.malformed`, for the first file that is damaged.
-    Result<void> checkContent(const std::atomic<bool> &isCancelled) const;
 
 private:
     ZipArchive(QString path, struct zip *zip) : m_path(std::move(path)), m_zip(zip) {}

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command `bundle` against the built-in cluster, both as programs of their own.
-#include "bundle/archive/ArchiveReader.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "bundle/archive/SuspiciousText.h"
 #include "live/commands/Program.h"
 
@@ -31,7 +31,7 @@ protected:
         errors = program.errors;
         archive.reset();
         if (QFile::exists(output)) {
-            Result<std::unique_ptr<BundleContent>> opened = openArchive(output);
+            Result<std::unique_ptr<BundleContent>> opened = openFiles({output});
             EXPECT_TRUE(opened.ok()) << qPrintable(opened.ok() ? QString() : opened.error().message);
             if (opened)
                 archive = std::move(opened).value();

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Servers whose logs and settings are full of people, and everything that the program writes about them for others.
-#include "bundle/archive/ArchiveReader.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "live/commands/Program.h"
 #include "support/StoredText.h"
 
@@ -152,7 +152,7 @@ protected:
             run(QStringList{u"bundle"_s, cluster, u"--trust"_s, u"--json"_s, u"-o"_s, zip} + options);
         hidden = QJsonDocument::fromJson(printed)[u"hidden"].toInteger();
         std::map<QString, QByteArray> files{{u"printed"_s, printed}};
-        const auto archive = openArchive(zip);
+        const auto archive = openFiles({zip});
         EXPECT_TRUE(archive.ok());
         for (const BundleFile &file : archive ? archive.value()->files() : std::vector<BundleFile>()) {
             files[file.path] = file.hasContent() ? archive.value()->read(file.path).value() : file.reason.toUtf8();

@@ -3,7 +3,7 @@
 // Files and options as people save, paste and type them give the same result as clean ones.
 #include "Program.h"
 
-#include "bundle/archive/ArchiveReader.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "support/VirtualCommand.h"
 
 #include <QFileInfo>
@@ -190,7 +190,7 @@ TEST_F(TypedInput, ABundleHidesTheIdentitiesOfARepeatedNode)
         QJsonObject{{u"name"_s, u"again"_s}, {u"url"_s, nodes.at(0)[u"url"].toString()}, {u"ssh"_s, u"jsmith@zeus"_s}});
     cluster.insert(u"nodes"_s, nodes);
     run(u"bundle"_s, {u"-o"_s, u"~/b.zip"_s, u"--no-logs"_s, u"--redact"_s, u"identities"_s});
-    const auto archive = rollcall::openArchive(home.filePath(u"b.zip"_s));
+    const auto archive = rollcall::openFiles({home.filePath(u"b.zip"_s)});
     ASSERT_TRUE(archive.ok()) << errors;
     const auto file = archive.value()->read(u"cluster.json"_s);
     ASSERT_TRUE(file.ok());

@@ -7,6 +7,7 @@
 #include "alerts/desktop/NotifySettings.h"
 #include "base/Utc.h"
 #include "bundle/archive/ArchiveReader.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "cluster/ExtraSettings.h"
 #include "guide/plan/ReleaseFeed.h"
 #include "history/ClusterHistory.h"
@@ -68,7 +69,7 @@ protected:
     /// A file of the bundle, which the release made of the same history.
     QByteArray bundled(const QString &path) const
     {
-        const auto archive = openArchive(files.copy(u"bundle.zip"_s));
+        const auto archive = openFiles({files.copy(u"bundle.zip"_s)});
         const Result<QByteArray> content = archive ? archive.value()->read(path) : archive.error();
         EXPECT_TRUE(content.ok()) << content.error().message.toStdString();
         return content ? content.value() : QByteArray();
@@ -273,7 +274,7 @@ TEST_P(Stored, TheBundleHasEveryFile)
 {
     const QString path = files.copy(u"bundle.zip"_s);
     EXPECT_TRUE(verifyArchive(path).ok());
-    const auto archive = openArchive(path);
+    const auto archive = openFiles({path});
     ASSERT_TRUE(archive.ok()) << archive.error().message.toStdString();
     int read = 0;
     for (const QJsonValue file : QJsonDocument::fromJson(bundled(u"manifest.json"_s))[u"files"_s].toArray()) {

@@ -5,6 +5,7 @@
 #include "base/Utc.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/archive/ArchiveWriter.h"
+#include "bundle/archive/OpenedFiles.h"
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -35,7 +35,7 @@ protected:
 TEST_F(ArchiveTest, HoldsEveryFileAndAManifest)
 {
     ASSERT_TRUE(write().ok());
-    const Result<std::unique_ptr<BundleContent>> opened = openArchive(output);
+    const Result<std::unique_ptr<BundleContent>> opened = openFiles({output});
     ASSERT_TRUE(opened.ok()) << qPrintable(opened.error().message);
     const BundleContent &content = *opened.value();
     ASSERT_EQ(content.files().size(), staging->files().size());
@@ -58,7 +58,7 @@ TEST_F(ArchiveTest, HoldsEveryFileAndAManifest)
 TEST_F(ArchiveTest, WritesTheManifestAsPromised)
 {
     ASSERT_TRUE(write().ok());
-    const QByteArray text = openArchive(output).value()->read(u"manifest.json"_s).value();
+    const QByteArray text = openFiles({output}).value()->read(u"manifest.json"_s).value();
     const QJsonObject manifest = QJsonDocument::fromJson(text).object();
     EXPECT_EQ(manifest.value("schema"_L1), 1);
     EXPECT_EQ(manifest.value("rollcall"_L1), QStringLiteral(ROLLCALL_VERSION));
@@ -150,7 +150,7 @@ TEST_F(ArchiveTest, HidesWhatTheRedactionMissed)
     const Result<ArchiveSummary> written = write();
     ASSERT_TRUE(written.ok()) << qPrintable(written.error().message);
     EXPECT_EQ(written.value().hidden, 3);
-    const auto content = std::move(openArchive(output)).value();
+    const auto content = std::move(openFiles({output})).value();
     EXPECT_EQ(content->read(u"nodes/app1/a.log"_s).value(), "before «hidden» after\nand \"«hidden»\" here\n");
     EXPECT_EQ(content->read(u"nodes/hidden/b.log"_s).value(), "b");
     EXPECT_FALSE(content->read(u"manifest.json"_s).value().contains(token));
@@ -171,7 +171,7 @@ TEST_F(ArchiveTest, LeavesOutPackedFilesWithSecrets)
     staging->add(named(u"two.pprof"_s), packed("a log") + packed("another with " + token));
     options.secrets.emplace_back(token);
     ASSERT_TRUE(write().ok());
-    const auto content = std::move(openArchive(output)).value();
+    const auto content = std::move(openFiles({output})).value();
     EXPECT_TRUE(content->open(u"clean.pprof"_s).ok());
     for (const BundleFile &file : content->files()) {
         if (file.path != u"one.pprof"_s && file.path != u"two.pprof"_s)

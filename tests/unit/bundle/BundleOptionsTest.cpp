@@ -3,6 +3,7 @@
 // The size limit, the time range and the redaction mode hold for the whole bundle, whatever a file comes from.
 #include "FakeSource.h"
 #include "bundle/archive/ArchiveReader.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "bundle/collect/CollectJob.h"
 #include "host/HostAccess.h"
 #include "platform/SystemClock.h"
@@ -101,7 +102,7 @@ protected:
     }
     QByteArray read(const QString &path) const
     {
-        const auto archive = openArchive(job->result().output);
+        const auto archive = openFiles({job->result().output});
         const Result<QByteArray> content = archive ? archive.value()->read(path) : archive.error();
         return content ? content.value() : QByteArray();
     }

@@ -3,6 +3,7 @@
 #include "bundle/collect/CollectJob.h"
 #include "FakeSource.h"
 #include "bundle/archive/ArchiveReader.h"
+#include "bundle/archive/OpenedFiles.h"
 #include "bundle/collect/ConfigComparison.h"
 #include "platform/SystemClock.h"
 #include "support/WaitFor.h"
@@ -68,7 +69,7 @@ TEST_F(CollectJobTest, CollectsThenWrites)
     EXPECT_GT(job->result().size, 0);
     EXPECT_TRUE(std::is_sorted(phases.begin(), phases.end()));
     EXPECT_TRUE(verifyArchive(path).ok());
-    const auto archive = openArchive(path);
+    const auto archive = openFiles({path});
     ASSERT_TRUE(archive.ok());
     const QByteArray differences = archive.value()->read(u"config-differences.json"_s).value();
     EXPECT_TRUE(differences.contains("A.C")) << differences.toStdString();

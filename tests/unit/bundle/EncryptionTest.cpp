@@ -62,7 +62,7 @@ TEST_F(EncryptionTest, WritesOnlyAnEncryptedArchive)
     EXPECT_EQ(written.value().path, output + u".gpg"_s);
     EXPECT_EQ(written.value().size, QFileInfo(written.value().path).size());
     EXPECT_EQ(filesBeside(), QStringList{u"out.zip.gpg"_s});
-    const Result<std::unique_ptr<BundleContent>> opened = openArchive(written.value().path);
+    const Result<std::unique_ptr<BundleContent>> opened = openFiles({written.value().path});
     ASSERT_FALSE(opened.ok());
     EXPECT_EQ(opened.error().code, u"bundle.encrypted"_s);
 

@@ -3,7 +3,6 @@
 #include "ArchiveFixture.h"
 #include "ZipForgery.h"
 #include "bundle/archive/OpenedFiles.h"
-#include "bundle/archive/ZipArchive.h"
 
 #include <random>
 
@@ -34,7 +33,7 @@ protected:
     QStringList filesOf(const QByteArray &archive)
     {
         store(output, archive);
-        const Result<std::unique_ptr<BundleContent>> opened = openArchive(output);
+        const Result<std::unique_ptr<BundleContent>> opened = openFiles({output});
         if (!opened)
             return {opened.error().message};
         QStringList files;
@@ -44,7 +43,7 @@ protected:
     }
     Error openError() const
     {
-        const Result<std::unique_ptr<BundleContent>> opened = openArchive(output);
+        const Result<std::unique_ptr<BundleContent>> opened = openFiles({output});
         return opened ? Error{} : opened.error();
     }
     Error verifyError() const
@@ -63,7 +62,7 @@ TEST_F(HostileArchiveTest, OpensASupportPacket)
                              {.name = "app2/mattermost.log", .content = "two"},
                              {.name = "manifest.json", .content = "{\"version\": 2}"},
                              {.name = "größe.txt", .content = ""}}));
-    const Result<std::unique_ptr<BundleContent>> opened = openArchive(output);
+    const Result<std::unique_ptr<BundleContent>> opened = openFiles({output});
     ASSERT_TRUE(opened.ok()) << qPrintable(opened.error().message);
     const std::vector<BundleFile> &files = opened.value()->files();
     ASSERT_EQ(files.size(), 4);
@@ -139,7 +138,7 @@ TEST_F(HostileArchiveTest, RefusesSizesAndChecksumsThatLie)
         entries.push_back({.name = "a", .content = text, .isDeflated = true, .size = size});
     for (const ForgedEntry &entry : entries) {
         store(output, forgedZip({entry}));
-        EXPECT_EQ(openError().message, output + u": a is damaged"_s) << entry.size;
+        EXPECT_FALSE(openFiles({output}).value()->read(u"a"_s).ok()) << entry.size;
         EXPECT_FALSE(verifyError().code.isEmpty());
     }
 }
@@ -157,7 +156,7 @@ TEST_F(HostileArchiveTest, RefusesWhatIsNoArchive)
     EXPECT_EQ(openError().code, u"file.missing"_s);
     EXPECT_EQ(openError().message, output + u" does not exist"_s);
     output = folder.path();
-    EXPECT_EQ(openError().code, u"file.not_regular"_s);
+    EXPECT_EQ(verifyError().code, u"file.not_regular"_s);
 }
 
 TEST_F(HostileArchiveTest, SurvivesAnyBytes)
@@ -173,8 +172,9 @@ TEST_F(HostileArchiveTest, SurvivesAnyBytes)
             changed[static_cast<qsizetype>(random() % static_cast<size_t>(changed.size()))] =
                 static_cast<char>(random());
         store(output, changed);
-        const Result<std::unique_ptr<ZipArchive>> archive = ZipArchive::open(output);
-        opened += archive.ok() && archive.value()->checkContent(isCancelled).ok() ? 1 : 0;
+        const Result<std::unique_ptr<BundleContent>> content = openFiles({output});
+        const auto isWhole = [&content](const BundleFile &file) { return content.value()->read(file.path).ok(); };
+        opened += content.ok() && std::ranges::all_of(content.value()->files(), isWhole) ? 1 : 0;
     }
     EXPECT_LT(opened, 1500); // times, versions and the comment may be anything
 }

@@ -25,7 +25,8 @@ ProblemStory refusedPosts()
              {Result::Unknown, u"Locks were not checked."_s, {}, u"database"_s}},
             {{QDateTime({2026, 5, 4}, {12, 0}, Utc), u"app1 was restarted."_s}},
             {{u"List the grants."_s, u"no row: grant it; a row: go on."_s, u"psql -c '\\dp'"_s, u"db1"_s, {}}},
-            {{u"permission denied"_s, 30}, {u"deadlock detected"_s, 2}, {u"pool is empty"_s, 1}}};
+            {{u"permission denied"_s, 30}, {u"deadlock detected"_s, 2}, {u"pool is empty"_s, 1}},
+            {}};
 }
 
 TEST(ProblemOutline, LeavesOutWhatTheReaderSeesAlready)

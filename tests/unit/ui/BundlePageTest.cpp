@@ -89,7 +89,8 @@ TEST_F(BundlePageTest, CollectsShowsAndOnlyThenSaves)
     job().finishWriting();
     settle();
     EXPECT_TRUE(summary().contains(u"x.zip (1.2 MB)"_s)) << qPrintable(summary());
-    EXPECT_TRUE(summary().contains(u"1 part(s) are missing or incomplete"_s)) << qPrintable(summary());
+    EXPECT_TRUE(summary().contains(u"incomplete: nodes/app3/mattermost.log (connection refused)"_s))
+        << qPrintable(summary());
     click("bundleAgain");
     EXPECT_EQ(job().phase(), BundleJob::Phase::Idle);
 }

@@ -12,6 +12,7 @@
 #include "ui/panels/TrendPanel.h"
 #include "ui/trends/TrendsPage.h"
 #include "ui/widgets/Announcer.h"
+#include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/TabOrder.h"
 
@@ -515,6 +516,29 @@ TEST_F(TrendsPageTest, DashesGoOnFromPointToPoint)
     content.lines[0].points = {{now - qint64(730) * 1440 * Minute, 400, 400, 400}, {now, 400, 400, 400}};
     content.from = now - 2000;
     EXPECT_NEAR(share(), 5.0 / 8, 0.12);
+}
+
+TEST_F(TrendsPageTest, AFreeServerWithoutGoroutinesLeadsToSetup)
+{
+    ClusterFixture fixture(u"chat"_s, 1, clock, false);
+    TargetState &server = fixture.target(0);
+    server.goroutines.reset();
+    server.facts.metrics.reset();
+    Known<LicenseFact> licence;
+    licence.value.isLicensed = false;
+    server.facts.license = licence;
+    clusters.seriesOfAll = &source;
+    key = clusters.add(fixture);
+    window();
+    press(Qt::Key_T, Qt::ControlModifier);
+    settle();
+    EXPECT_THAT(speech::textIn(*page().notices()).toStdString(), testing::HasSubstr("goroutines are not being counted"));
+    const auto buttons = page().notices()->findChildren<QPushButton *>();
+    const auto setup = std::ranges::find(buttons, u"Open Setup"_s, &QPushButton::text);
+    ASSERT_NE(setup, buttons.end());
+    (*setup)->click();
+    settle();
+    EXPECT_EQ(window().currentPage()->id(), u"setup"_s);
 }
 
 } // namespace

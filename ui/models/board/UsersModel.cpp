@@ -71,7 +71,7 @@ TextTable::Row UsersModel::smallRowFor(const ActivityState &activity) const
         if (names.contains(witness))
             seen << names[witness];
     }
-    if (isRequestedByRollcall(activity))
+    if (isRequestedByRollcall(activity) && activity.witnesses.contains(u"probe"))
         seen << tr("test request");
     Row made = rowFor(activity);
     made.cells.resize(LastWorked);

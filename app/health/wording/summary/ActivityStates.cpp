@@ -142,9 +142,11 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
             workedAt = std::max(workedAt, std::optional(attempt->at));
     }
     const QString check = type.row[u"check"].toString();
+    bool isRequested = type.isOutage;
     for (std::size_t i = 0; !check.isEmpty() && i < state.targets.size(); ++i) {
         const TargetFacts &facts = state.targets[i]->facts;
         const auto seen = facts.expectations.find(check);
+        isRequested |= seen != facts.expectations.end();
         if (seen == facts.expectations.end() || !seen->second.isCurrent || !facts.reachability.isLive()) {
             hasFailed |= state.targets[i]->settings.isProxy; // users come through it
             continue;
@@ -169,7 +171,7 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
         activity.witnesses << u"metrics"_s;
     if (hasCanary)
         activity.witnesses << u"canary"_s;
-    if (type.isOutage || !check.isEmpty())
+    if (isRequested)
         activity.witnesses << u"probe"_s;
     const QJsonValue own = type.row[u"ownLog"];
     if (sight.hasLogs && !type.hasConnections &&
