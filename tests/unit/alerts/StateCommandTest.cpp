@@ -148,7 +148,8 @@ TEST_F(StateCommandTest, ReadingNothingIsNoFailure)
     command.setCommand({u"/bin/true"_s});
     auto large = std::make_shared<ClusterState>(*state(State::Critical));
     for (int i = 0; i < 3000; ++i)
-        large->findings.push_back({Code::ProbeFailed, Severity::Warning, {}, {{u"probe"_s, QString(200, u'x')}}, {}});
+        large->findings.push_back(
+            {Code::ProbeFailed, Severity::Warning, {}, Evidence{.subject = {.probe = QString(200, u'x')}}, {}});
     command.take(Cluster, large);
     ASSERT_TRUE(waitFor([this] { return ended.size() + failures.size() == 1; }));
     EXPECT_EQ(failures, QStringList());

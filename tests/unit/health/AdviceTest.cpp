@@ -258,7 +258,8 @@ TEST(Advice, ForOtherProductsSaysNothingOfMattermost)
 
 TEST(Advice, InventsNoNameForAnUnknownService)
 {
-    const Finding down{Code::NodeUnreachable, Severity::Critical, {TargetId{0}}, Evidence{.answer = {.kind = u"refused"_s}}, {}};
+    const Finding down{
+        Code::NodeUnreachable, Severity::Critical, {TargetId{0}}, Evidence{.answer = {.kind = u"refused"_s}}, {}};
     EXPECT_EQ(stepsOf(u"generic"_s, down, test::sampleFile()).back().command,
               u"sudo systemctl start --no-block SERVICE"_s);
 }
@@ -303,9 +304,10 @@ TEST(Advice, AOneNodeClusterIsAskedFromHere)
 {
     ClusterFile file = test::sampleFile();
     file.nodes.resize(1);
-    const auto steps =
-        stepsOf(u"mattermost"_s,
-                {Code::GossipUnreachable, Severity::Warning, {TargetId{0}}, Evidence{.answer = {.kind = u"refused"_s}}, {}}, file);
+    const auto steps = stepsOf(
+        u"mattermost"_s,
+        {Code::GossipUnreachable, Severity::Warning, {TargetId{0}}, Evidence{.answer = {.kind = u"refused"_s}}, {}},
+        file);
     EXPECT_TRUE(firstOf(steps).host.isEmpty());
     EXPECT_TRUE(firstOf(steps).text.contains(u"from this computer"_s)) << firstOf(steps).text.toStdString();
 }

@@ -91,8 +91,8 @@ protected:
 TEST_F(SampleStoreTest, AWeeksChartEndsWithTheNewestValue)
 {
     auto store = open();
-    const qint64 end = Begin + 6 * HourMs;
-    fill(*store, Begin, end, [end](qint64 at) { return at < end - 60'000 ? 400.0 : 10'000.0; });
+    constexpr qint64 end = Begin + 6 * HourMs;
+    fill(*store, Begin, end, [](qint64 at) { return at < end - 60'000 ? 400.0 : 10'000.0; });
     const auto week =
         read(*store, {.keys = {Goroutines}, .from = end - 7 * DayMs, .to = end, .columns = 800, .keepsNewest = true});
     EXPECT_EQ(week.lines.at(0).points.back().mean, 10'000);

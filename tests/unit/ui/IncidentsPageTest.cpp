@@ -57,7 +57,11 @@ protected:
     }
     static Finding dead(int target)
     {
-        return {Code::NodeUnreachable, Severity::Critical, {TargetId{target}}, {{u"kind"_s, u"refused"_s}}, {}};
+        return {Code::NodeUnreachable,
+                Severity::Critical,
+                {TargetId{target}},
+                Evidence{.answer = {.kind = u"refused"_s}},
+                {}};
     }
     IncidentsPage &open()
     {

@@ -58,7 +58,11 @@ protected:
     }
     static Finding dead(int target)
     {
-        return {Code::NodeUnreachable, Severity::Critical, {TargetId{target}}, {{u"kind"_s, u"refused"_s}}, {}};
+        return {Code::NodeUnreachable,
+                Severity::Critical,
+                {TargetId{target}},
+                Evidence{.answer = {.kind = u"refused"_s}},
+                {}};
     }
     RecordingDialog *dialog() { return window().findChild<RecordingDialog *>(); }
     template <class T>

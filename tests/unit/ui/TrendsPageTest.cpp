@@ -532,7 +532,8 @@ TEST_F(TrendsPageTest, AFreeServerWithoutGoroutinesLeadsToSetup)
     window();
     press(Qt::Key_T, Qt::ControlModifier);
     settle();
-    EXPECT_THAT(speech::textIn(*page().notices()).toStdString(), testing::HasSubstr("goroutines are not being counted"));
+    EXPECT_THAT(speech::textIn(*page().notices()).toStdString(),
+                testing::HasSubstr("goroutines are not being counted"));
     const auto buttons = page().notices()->findChildren<QPushButton *>();
     const auto setup = std::ranges::find(buttons, u"Open Setup"_s, &QPushButton::text);
     ASSERT_NE(setup, buttons.end());
