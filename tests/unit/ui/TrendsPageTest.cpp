@@ -524,9 +524,9 @@ TEST_F(TrendsPageTest, AFreeServerWithoutGoroutinesLeadsToSetup)
     TargetState &server = fixture.target(0);
     server.goroutines.reset();
     server.facts.metrics.reset();
-    Known<LicenseFact> licence;
-    licence.value.isLicensed = false;
-    server.facts.license = licence;
+    Known<IdentityFact> identity = *server.facts.identity;
+    identity.value.licensed = false;
+    server.facts.identity = identity;
     clusters.seriesOfAll = &source;
     key = clusters.add(fixture);
     window();
