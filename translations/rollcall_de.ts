@@ -27835,7 +27835,7 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
     </message>
     <message>
         <source>Details</source>
-        <translation>Details</translation>
+        <translation>Einzelheiten</translation>
     </message>
     <message>
         <source>Back</source>
@@ -28988,6 +28988,10 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
     <message>
         <source>Open Setup</source>
         <translation>Einrichtung öffnen</translation>
+    </message>
+    <message>
+        <source>The nodes&apos; metrics are not being read.</source>
+        <translation>Die Metriken der Knoten werden nicht gelesen.</translation>
     </message>
 </context>
 <context>

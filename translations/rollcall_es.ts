@@ -28989,6 +28989,10 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
         <source>Open Setup</source>
         <translation>Abrir Accesos</translation>
     </message>
+    <message>
+        <source>The nodes&apos; metrics are not being read.</source>
+        <translation>No se están leyendo las métricas de los nodos.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrendsToolbar</name>

@@ -22731,7 +22731,7 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
     </message>
     <message>
         <source>Missing or incomplete: %1</source>
-        <translation>Manquant ou incomplet : %1</translation>
+        <translation>Manquant ou incomplet&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -28988,6 +28988,10 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
     <message>
         <source>Open Setup</source>
         <translation>Ouvrir la page Accès</translation>
+    </message>
+    <message>
+        <source>The nodes&apos; metrics are not being read.</source>
+        <translation>Les métriques des nœuds ne sont pas lues.</translation>
     </message>
 </context>
 <context>

@@ -28736,6 +28736,10 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
         <source>Open Setup</source>
         <translation>セットアップを開く</translation>
     </message>
+    <message>
+        <source>The nodes&apos; metrics are not being read.</source>
+        <translation>ノードのメトリクスは読み取られていません。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrendsToolbar</name>

@@ -3,11 +3,11 @@
 #include "ui/trends/TrendsPage.h"
 
 #include "base/Utc.h"
-#include "health/model/SiteShape.h"
 #include "history/samples/ObservationSamples.h"
 #include "platform/SavedFile.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/models/Words.h"
+#include "ui/models/setup/SetupRows.h"
 #include "ui/models/shell/Timeline.h"
 #include "ui/models/trends/TrendsCsv.h"
 #include "ui/trends/ChartGrid.h"
@@ -29,6 +29,21 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
+/// The row of Setup that would bring the nodes' own figures; nothing if some arrive, or are still being asked for.
+static std::optional<SetupRow> rowForFigures(const ClusterState &state)
+{
+    const auto hasFigures = [](const TargetStatePtr &node) {
+        return node->facts.metrics || StacksView::isOffered(node);
+    };
+    if (state.isFirstSweep || std::ranges::any_of(state.targets, hasFigures))
+        return {};
+    for (const SetupRow &row : SetupRow::of(state)) {
+        if (row.kind == SetupRow::Kind::Goroutines || (row.kind == SetupRow::Kind::Metrics && !row.isSettled()))
+            return row;
+    }
+    return {};
+}
+
 TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(context, parent), m_model(m_clusters)
 {
     QVBoxLayout *body = makeBody();
@@ -49,8 +64,9 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     connect(&m_model, &TrendsModel::chartsChanged, this, &TrendsPage::showCharts);
     connect(&m_tools->views(), &SegmentedSwitch::currentChanged, this, &TrendsPage::showView);
     connect(m_stacks, &StacksView::announced, this, &Page::announced);
-    connect(m_notices, &NoticeBar::actionWanted, this,
-            [this] { Q_EMIT wanted({.page = u"setup"_s, .search = u"goroutines"_s}); });
+    connect(m_notices, &NoticeBar::actionWanted, this, [this] {
+        Q_EMIT wanted({.page = u"setup"_s, .search = rowForFigures(*m_cluster.state()).value_or(SetupRow()).id()});
+    });
     connect(&m_model, &TrendsModel::rangeChanged, this, &TrendsPage::showContents);
     connect(&m_model, &TrendsModel::targetsChanged, this, &TrendsPage::showContents);
     connect(m_tools, &TrendsToolbar::thresholdWanted, this, &TrendsPage::editThreshold);
@@ -146,9 +162,11 @@ void TrendsPage::showStage()
             notices.push_back({m_clusters.notice(m_cluster)});
         if (hasData && !m_model.trouble().isEmpty())
             notices.push_back({m_model.trouble()});
-        if (const ClusterStatePtr state = m_clusters.state(m_cluster);
-            !m_clusters.isRecorded() && isFreeServer(*state) && !StacksView::isOffered(state->targets.front()))
-            notices.push_back({tr("This server's goroutines are not being counted."), tr("Open Setup")});
+        if (const auto row = m_clusters.isRecorded() ? std::nullopt : rowForFigures(*m_cluster.state()))
+            notices.push_back({row->kind == SetupRow::Kind::Metrics
+                                   ? tr("The nodes' metrics are not being read.")
+                                   : tr("This server's goroutines are not being counted."),
+                               tr("Open Setup")});
     }
     m_notices->setNotices(notices);
     m_tools->showRange();

@@ -542,4 +542,25 @@ TEST_F(TrendsPageTest, AFreeServerWithoutGoroutinesLeadsToSetup)
     EXPECT_EQ(window().currentPage()->id(), u"setup"_s);
 }
 
+TEST_F(TrendsPageTest, AClusterWithoutMetricsSaysSoOnceTheyWereAskedFor)
+{
+    ClusterFixture fixture(u"chat"_s, 3, clock, false);
+    for (int node = 0; node < 3; ++node) {
+        fixture.target(node).goroutines.reset();
+        fixture.target(node).facts.metrics.reset();
+        fixture.target(node).facts.outcomes[u"metrics"_s].kind = Outcome::Kind::Failed;
+    }
+    fixture.isFirstSweep = true;
+    clusters.seriesOfAll = &source;
+    key = clusters.add(fixture);
+    window();
+    press(Qt::Key_T, Qt::ControlModifier);
+    settle();
+    EXPECT_EQ(speech::textIn(*page().notices()), QString());
+    clusters.fixture(key).isFirstSweep = false;
+    clusters.publish(key);
+    settle();
+    EXPECT_THAT(speech::textIn(*page().notices()).toStdString(), testing::HasSubstr("metrics are not being read"));
+}
+
 } // namespace
