@@ -138,7 +138,9 @@ TEST_F(HostileArchiveTest, RefusesSizesAndChecksumsThatLie)
         entries.push_back({.name = "a", .content = text, .isDeflated = true, .size = size});
     for (const ForgedEntry &entry : entries) {
         store(output, forgedZip({entry}));
-        EXPECT_FALSE(openFiles({output}).value()->read(u"a"_s).ok()) << entry.size;
+        const Result<QByteArray> read = openFiles({output}).value()->read(u"a"_s);
+        ASSERT_FALSE(read.ok()) << entry.size;
+        EXPECT_EQ(read.error().message, u"a: it is damaged"_s);
         EXPECT_FALSE(verifyError().code.isEmpty());
     }
 }
