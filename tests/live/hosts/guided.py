@@ -33,9 +33,9 @@ class Guide:
     def type(self, line):
         print(line, file=self.process.stdin, flush=True)
 
-    def see(self, pattern):
+    def see(self, pattern, *seconds):
         try:
-            match = wait_for(lambda: re.compile(pattern).search(self.text, self.seen), pattern)
+            match = wait_for(lambda: re.compile(pattern).search(self.text, self.seen), pattern, *seconds)
         except AssertionError as error:
             raise AssertionError(f'{error} in:\n{self.text[-4000:]}') from None
         self.seen = match.end()

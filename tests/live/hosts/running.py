@@ -128,7 +128,8 @@ class Scenes:
 
         failed = self.user.results.count(500)
         back = self.run_it(*re.search(r'to roll back: rollcall guide \S+ (.*)', guide.text)[1].split())
-        back.see(r'\] Check the whole cluster|This step needs you')
+        # Proving the drain alone takes twenty connections, five seconds apart.
+        back.see(r'\] Check the whole cluster|This step needs you', 400)
         self.assertEqual(self.versions(), {OLD})
         self.assertEqual(self.user.failures(), [500] * failed)
 
