@@ -18,6 +18,7 @@ TEST(SingleServer, IsHealthyAndFailsNoCheckForBeingAlone)
     VirtualDemo demo({}, {.product = u"mattermost-free"_s});
     VirtualCommand check(demo, {u"check"_s});
     EXPECT_EQ(check.status(), 0) << check.out.toStdString();
+    EXPECT_THAT(check.out.toStdString(), testing::Not(testing::HasSubstr("cluster.disabled")));
     VirtualCommand audit(demo, {u"audit"_s});
     EXPECT_NE(audit.status(), 2);
     EXPECT_THAT(audit.out.toStdString(), testing::HasSubstr("as a single server: 0 failed"));

@@ -176,7 +176,7 @@ TEST_F(QuietOutages, ASingleServerNeedsNoCluster)
     m_isLicensed = m_isFormed = false;
     m_cluster.nodes.resize(1);
     EXPECT_THAT(check(), testing::StartsWith("ok: "));
-    EXPECT_THAT(codes(), ElementsAre(u"cluster.disabled"_s));
+    EXPECT_THAT(codes(), IsEmpty());
 }
 
 TEST_F(QuietOutages, ALoneSurvivorIsStillClustered)

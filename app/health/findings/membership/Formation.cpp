@@ -3,6 +3,7 @@
 // Whether the nodes form a cluster at all. An empty member list alone does not say: a server that is not clustered
 // gives it, and so does a node whose peers are gone.
 #include "health/findings/Rules.h"
+#include "health/model/SiteShape.h"
 #include "health/model/ValueTable.h"
 
 #include <algorithm>
@@ -153,7 +154,7 @@ static void ruleDisabled(const RuleInput &input, Findings &findings)
         const bool hasPeers = std::ranges::any_of(input.targets, [&only](const TargetInput &other) {
             return other.id != only.id && other.settings->isNode() && other.settings->product == only.settings->product;
         });
-        if (hasPeers && isSwitchedOn(only) != false)
+        if (hasPeers ? isSwitchedOn(only) != false : isSingleServer(*input.file, *only.settings, *only.facts))
             return;
     }
     if (!listing.empty())
