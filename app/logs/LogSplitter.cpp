@@ -109,8 +109,11 @@ bool LogSplitter::continues(const LogLine &next) const
     if (next.form == Stack)
         return m_first.form == Crash || m_first.form == Stack ||
                (m_first.form != Json && m_first.message.contains("panic"));
+    if (next.form == Detail) // in PostgreSQL's own log, or quoted by a client that gives up
+        return m_first.form == Text ? next.origin.program == m_first.origin.program
+                                    : m_first.form == Plain && m_first.level == Fatal && !next.hasOwnTime;
     if (next.form != Plain || next.isFinal)
-        return next.form == Detail && m_first.form == Text && next.origin.program == m_first.origin.program;
+        return false;
     if (m_isInKey || next.message.isEmpty() || logbytes::startsWithAny(next.message, " ", "\t", "Caused by: "))
         return true;
     // In console output, what follows a line of information is from somebody else. Java's messages have many lines.

@@ -32,8 +32,8 @@ using namespace Qt::StringLiterals;
 /// The row of Setup that would bring the nodes' own figures; nothing if some arrive, or are still being asked for.
 static std::optional<SetupRow> rowForFigures(const ClusterState &state)
 {
-    const auto hasFigures = [](const TargetStatePtr &node) {
-        return node->facts.metrics || StacksView::isOffered(node);
+    const auto hasFigures = [](const TargetStatePtr &target) {
+        return target->settings.isNode() && (target->facts.metrics || StacksView::isOffered(target));
     };
     if (state.isFirstSweep || std::ranges::any_of(state.targets, hasFigures))
         return {};

@@ -544,7 +544,8 @@ TEST_F(TrendsPageTest, AFreeServerWithoutGoroutinesLeadsToSetup)
 
 TEST_F(TrendsPageTest, AClusterWithoutMetricsSaysSoOnceTheyWereAskedFor)
 {
-    ClusterFixture fixture(u"chat"_s, 3, clock, false);
+    ClusterFixture fixture(u"chat"_s, 3, clock);
+    fixture.proxy().facts.metrics = fixture.target(0).facts.metrics; // those of other targets do not count
     for (int node = 0; node < 3; ++node) {
         fixture.target(node).goroutines.reset();
         fixture.target(node).facts.metrics.reset();
