@@ -64,6 +64,11 @@ def faults_of(widget):
         yield 'no way to get the focus'
 
 
+def let_keys_rest():
+    """A button of the guide takes a key only 1.5 s after it has changed, and every earlier key starts that anew."""
+    time.sleep(1.6)
+
+
 class Scenes(unittest.TestCase):
     def tearDown(self):
         self.assertIsNone(desk.program.poll())
@@ -182,6 +187,7 @@ class Scenes(unittest.TestCase):
         desk.go_to('^Zurück')
         self.say('space', 'Upgrade ausführen')
         desk.go_to('^Schrittweise', 'shift+Tab')
+        let_keys_rest()
         self.say('space', r'Schritt 1 von \d+')
         start = desk.mark
         wait_for(lambda: re.match('In der Übung|Ja, das ist', desk.focus.name), 'the focus on the primary button')
@@ -208,7 +214,7 @@ class Scenes(unittest.TestCase):
             name = wait_for(lambda: 'over' if is_over() else (button := next_button()) and button.name, 'the next step', 240)
             if name == 'over':
                 break
-            time.sleep(1.6)  # the button ignores keys for 1.5 s after it has changed
+            let_keys_rest()
             if desk.focus.name != name:
                 self.assertTrue(is_over() or desk.focus.parent == page, 'the focus left the primary button')
             elif name.startswith('In der Übung'):
