@@ -6,6 +6,7 @@
 #include "ui/widgets/Label.h"
 
 #include <QBoxLayout>
+#include <QFrame>
 #include <QPainter>
 
 namespace rollcall {
@@ -14,11 +15,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The line from one mark to the next.
-class StepLink final : public QWidget
+/// The line from one mark to the next. As a frame, it is mere decoration to a screen reader.
+class StepLink final : public QFrame
 {
 public:
-    StepLink(const Theme &theme, bool isPassed, QWidget *parent) : QWidget(parent), m_theme(theme), m_isPassed(isPassed)
+    StepLink(const Theme &theme, bool isPassed, QWidget *parent) : QFrame(parent), m_theme(theme), m_isPassed(isPassed)
     {}
 
 protected:
