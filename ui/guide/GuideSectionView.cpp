@@ -89,9 +89,11 @@ void GuideSectionView::addRows()
     const bool isTable = !m_section.rows.front().cells.isEmpty() || !m_section.rows.front().label.isEmpty();
     column->setSpacing(isAcross ? m_theme.unit(2) : isTable ? 0 : m_theme.unit());
     // Commands are slow to lay out, so a long list gets its first ones at once, and the others between events.
-    for (int scripts = 0; m_rows.size() < m_section.rows.size() && (!m_fold || scripts < 6);) {
+    constexpr qsizetype Share = 3000; // in characters; even the shortest command takes a sixth
+    for (qsizetype taken = 0; m_rows.size() < m_section.rows.size() && (!m_fold || taken < Share);) {
         const GuideRow &row = m_section.rows[m_rows.size()];
-        scripts += row.commands.empty() ? 0 : 1;
+        for (const ProcedureCommand &each : row.commands)
+            taken += std::max(each.run.size(), Share / 6);
         m_rows.push_back(new GuideRowView(m_theme, row, m_section.isCondition, rows));
         column->addWidget(m_rows.back(), isAcross ? 1 : 0);
         Q_EMIT rowAdded(m_rows.back());
