@@ -157,7 +157,8 @@ private:
             if (m_index[row].isUnderstood)
                 understood.push_back(row);
         }
-        if (understood.empty() || size == 1)
+        // One entry with a time is a cutting from a log; without one, it is all that a command printed.
+        if (understood.empty() || (size == 1 && m_index[0].at != 0))
             return;
         const LogEntry &last = m_index[understood.back()];
         const ProcessStory &process = m_problems.storyOf(last);

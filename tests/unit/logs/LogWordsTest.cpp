@@ -120,14 +120,6 @@ TEST(LogWords, LoseIdsAndWrappersButKeepReasonAndHint)
         EXPECT_EQ(logSummary(LogLine::read(entry)).toStdString(), summary);
 }
 
-TEST(LogWords, AClientThatGivesUpKeepsTheHintThatItQuotes)
-{
-    EXPECT_THAT(partAndSteps("pg_dump: error: query failed: ERROR:  out of shared memory\n"
-                             "HINT:  You might need to increase max_locks_per_transaction.\n"
-                             "pg_dump: detail: Query was: LOCK TABLE public.posts IN ACCESS SHARE MODE\n"),
-                ContainsRegex("out of shared memory.*increase max_locks_per_transaction"));
-}
-
 TEST(LogWords, AGuessSaysSoAndLeavesTheStepOfTheFeature)
 {
     const std::string scan = "Error: failed to apply database migrations: sql: Scan error on column index 0, name ";

@@ -103,6 +103,15 @@ TEST(SaidOfFiles, OutputThatEndsInAnAbortIsAFailure)
             << output;
 }
 
+TEST(SaidOfFiles, AClientThatGivesUpKeepsTheHintThatItQuotes)
+{
+    EXPECT_THAT(accountOfFile(u"output.txt"_s,
+                              "pg_dump: error: query failed: ERROR:  out of shared memory\n"
+                              "HINT:  You might need to increase max_locks_per_transaction.\n"
+                              "pg_dump: detail: Query was: LOCK TABLE public.posts IN ACCESS SHARE MODE\n"),
+                ContainsRegex("out of shared memory.*increase max_locks_per_transaction"));
+}
+
 TEST(SaidOfFiles, OnlyAScriptThatWasServedCanBeMissing)
 {
     const auto accountOfMissing = [](const char *script) {
