@@ -64,9 +64,8 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     connect(&m_model, &TrendsModel::chartsChanged, this, &TrendsPage::showCharts);
     connect(&m_tools->views(), &SegmentedSwitch::currentChanged, this, &TrendsPage::showView);
     connect(m_stacks, &StacksView::announced, this, &Page::announced);
-    connect(m_notices, &NoticeBar::actionWanted, this, [this] {
-        Q_EMIT wanted({.page = u"setup"_s, .search = rowForFigures(*m_cluster.state()).value_or(SetupRow()).id()});
-    });
+    connect(m_notices, &NoticeBar::actionWanted, this,
+            [this] { Q_EMIT wanted({.page = u"setup"_s, .search = m_setupRow}); });
     connect(&m_model, &TrendsModel::rangeChanged, this, &TrendsPage::showContents);
     connect(&m_model, &TrendsModel::targetsChanged, this, &TrendsPage::showContents);
     connect(m_tools, &TrendsToolbar::thresholdWanted, this, &TrendsPage::editThreshold);
@@ -162,11 +161,13 @@ void TrendsPage::showStage()
             notices.push_back({m_clusters.notice(m_cluster)});
         if (hasData && !m_model.trouble().isEmpty())
             notices.push_back({m_model.trouble()});
-        if (const auto row = m_clusters.isRecorded() ? std::nullopt : rowForFigures(*m_cluster.state()))
+        if (const auto row = m_clusters.isRecorded() ? std::nullopt : rowForFigures(*m_cluster.state())) {
+            m_setupRow = row->id();
             notices.push_back({row->kind == SetupRow::Kind::Metrics
                                    ? tr("The nodes' metrics are not being read.")
                                    : tr("This server's goroutines are not being counted."),
                                tr("Open Setup")});
+        }
     }
     m_notices->setNotices(notices);
     m_tools->showRange();

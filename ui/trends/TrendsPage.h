@@ -72,6 +72,7 @@ private:
 
     TrendsModel m_model;
     std::optional<qint64> m_moment; ///< of the time strip; absent: the present
+    QString m_setupRow;             ///< to which the notice leads
 
     StacksView *m_stacks = nullptr;
     TrendsToolbar *m_tools = nullptr;
