@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Application.h"
 
+#include "base/ProgramVersion.h"
 #include "bundle/collect/CollectJob.h"
 #include "commands/Command.h"
 #include "commands/SingleInstance.h"
@@ -551,7 +552,7 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
     }
     QCoreApplication::setApplicationName(u"rollcall"_s);
     QCoreApplication::setOrganizationName(u"rollcall"_s);
-    QCoreApplication::setApplicationVersion(QStringLiteral(ROLLCALL_VERSION));
+    QCoreApplication::setApplicationVersion(QString::fromLatin1(programVersion()));
     QGuiApplication::setApplicationDisplayName(u"Rollcall"_s);
     QGuiApplication::setDesktopFileName(u"rollcall"_s);
     const QtMessageHandler before = qInstallMessageHandler(onMessageWhileStarting);

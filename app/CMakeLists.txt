@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The order is the direction of includes: a room links only rooms above it in this list.
 rollcall_room(base base DEPENDS Qt6::Core)
+configure_file(base/ProgramVersion.cpp.in ProgramVersion.cpp @ONLY)
+target_sources(rollcall_base PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/ProgramVersion.cpp)
 rollcall_room(platform platform DEPENDS rollcall_base)
 rollcall_room(redaction redaction DEPENDS rollcall_base)
 rollcall_room(cluster cluster DEPENDS rollcall_platform Qt6::Network)

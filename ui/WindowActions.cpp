@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/WindowActions.h"
 
+#include "base/ProgramVersion.h"
 #include "ui/CloseQuestions.h"
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
@@ -231,8 +232,9 @@ void WindowActions::makeHelp()
 
 void WindowActions::showAbout()
 {
-    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("About Rollcall"),
-                                tr("Rollcall %1").arg(QStringLiteral(ROLLCALL_VERSION)), QMessageBox::Close, &m_window);
+    auto *box =
+        new QMessageBox(QMessageBox::NoIcon, tr("About Rollcall"),
+                        tr("Rollcall %1").arg(QString::fromLatin1(programVersion())), QMessageBox::Close, &m_window);
     box->setInformativeText(tr("Watches the nodes of self-hosted clusters one by one and says what is wrong.\n\n"
                                "Free software: GNU General Public License, version 3 or later. No account, no "
                                "telemetry, no calls to anything but your clusters, your alert channels and, when you "

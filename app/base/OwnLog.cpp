@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/OwnLog.h"
 
+#include "base/ProgramVersion.h"
+
 #include <QDateTime>
 #include <QSysInfo>
 #include <deque>
@@ -86,7 +88,7 @@ void printWith(std::function<void(const QByteArray &)> print)
 
 QByteArray text()
 {
-    QByteArray text = "rollcall " ROLLCALL_VERSION ", Qt " + QByteArray(qVersion()) + ", " +
+    QByteArray text = "rollcall " + QByteArray(programVersion()) + ", Qt " + QByteArray(qVersion()) + ", " +
                       QSysInfo::prettyProductName().toUtf8() + ", " + QSysInfo::kernelVersion().toUtf8() + ", " +
                       QSysInfo::currentCpuArchitecture().toUtf8() + '\n';
     const std::lock_guard lock(kept().mutex);

@@ -3,6 +3,7 @@
 #include "commands/Command.h"
 
 #include "base/OwnLog.h"
+#include "base/ProgramVersion.h"
 #include "commands/CommandTable.h"
 #include "commands/OutputQueue.h"
 #include "health/wording/Wording.h"
@@ -49,7 +50,7 @@ int runCommand(int argc, char **argv, const Invocation &invocation)
 {
     QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(u"rollcall"_s);
-    QCoreApplication::setApplicationVersion(QStringLiteral(ROLLCALL_VERSION));
+    QCoreApplication::setApplicationVersion(QString::fromLatin1(programVersion()));
     QLoggingCategory::setFilterRules(logRules(invocation.logLevel));
     Interrupt interrupt;
     Output out(streams::Out, &interrupt);

@@ -4,6 +4,7 @@
 
 #include "base/Duration.h"
 #include "base/NearestWord.h"
+#include "base/ProgramVersion.h"
 #include "base/TypedText.h"
 #include "commands/CommandTable.h"
 #include "commands/PlainManual.h"
@@ -168,7 +169,7 @@ Result<Invocation> readCommandLine(const QStringList &arguments)
 
 QString versionText()
 {
-    return u"rollcall "_s + QStringLiteral(ROLLCALL_VERSION);
+    return u"rollcall "_s + QString::fromLatin1(programVersion());
 }
 
 } // namespace rollcall

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Report.h"
 
+#include "base/ProgramVersion.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/ProblemSummary.h"
 #include "diagnosis/ReportParts.h"
@@ -250,7 +251,7 @@ QJsonObject toReport(const ClusterState &state)
             nodes.append(nodeJson(state, *target, causes));
     }
     QJsonObject report{{u"schema"_s, 1},
-                       {u"rollcall"_s, QStringLiteral(ROLLCALL_VERSION)},
+                       {u"rollcall"_s, QString::fromLatin1(programVersion())},
                        {u"cluster"_s, state.file->name},
                        {u"startedAt"_s, time(state.startedAt)},
                        {u"finishedAt"_s, time(state.utc)},

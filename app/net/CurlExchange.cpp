@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/CurlExchange.h"
 
+#include "base/ProgramVersion.h"
 #include "base/Url.h"
 #include "net/Certificates.h"
 #include "net/ProxySocket.h"
@@ -124,7 +125,7 @@ void CurlExchange::setFixedOptions()
     set(CURLOPT_HEADEROPT, long(CURLHEADER_SEPARATE));
     set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
     set(CURLOPT_ACCEPT_ENCODING, "");
-    set(CURLOPT_USERAGENT, "rollcall/" ROLLCALL_VERSION);
+    set(CURLOPT_USERAGENT, QByteArray("rollcall/").append(programVersion()).constData());
     // After each exchange curl scans all cached names, which at 300 hosts costs more than the exchange itself. Kept
     // connections do not need the cache, and new ones should not use an outdated address.
     set(CURLOPT_DNS_CACHE_TIMEOUT, 1L);

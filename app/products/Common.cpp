@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/Common.h"
 
+#include "base/ProgramVersion.h"
+
 #include <QCryptographicHash>
 #include <algorithm>
 #include <array>
@@ -69,7 +71,7 @@ HttpRequest request(const TargetSettings &settings, const Credentials &credentia
     request.url = url;
     request.url.setUserInfo({});
     request.url.setFragment({});
-    request.headers.push_back({"User-Agent", "Rollcall/" ROLLCALL_VERSION});
+    request.headers.push_back({"User-Agent", QByteArray("Rollcall/").append(programVersion())});
     request.connectTo = settings.connectTo;
     request.proxy = credentials.proxy;
     request.tls = credentials.tls;

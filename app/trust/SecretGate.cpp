@@ -3,6 +3,7 @@
 #include "trust/SecretGate.h"
 
 #include "base/ChildEnvironment.h"
+#include "base/ProgramVersion.h"
 #include "cluster/ExtraSettings.h"
 #include "gossip/Requests.h"
 #include "trust/Agreements.h"
@@ -324,7 +325,7 @@ Result<HttpRequest> SecretGate::prometheusAccess(const QString &proxy) const
     HttpRequest request;
     request.url = settings.url;
     request.proxy = proxy;
-    request.headers.push_back({"User-Agent", "Rollcall/" ROLLCALL_VERSION});
+    request.headers.push_back({"User-Agent", QByteArray("Rollcall/").append(programVersion())});
     request.tls = std::make_shared<const TlsTrust>(
         trustOf(settings.tls, settings.tls.clientKey ? read(*settings.tls.clientKey) : Secret()));
     if (settings.token)

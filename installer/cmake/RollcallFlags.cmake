@@ -30,8 +30,7 @@ target_compile_definitions(
             QT_NO_FOREACH
             QT_NO_KEYWORDS
             QT_USE_QSTRINGBUILDER
-            QT_DISABLE_DEPRECATED_BEFORE=0x060400
-            ROLLCALL_VERSION="${PROJECT_VERSION}")
+            QT_DISABLE_DEPRECATED_BEFORE=0x060400)
 target_compile_options(
   rollcall_flags
   INTERFACE -Wall

@@ -3,6 +3,7 @@
 #include "bundle/archive/Manifest.h"
 
 #include "base/JsonReading.h"
+#include "base/ProgramVersion.h"
 #include "bundle/archive/MemoryLimits.h"
 #include <QJsonDocument>
 
@@ -88,7 +89,7 @@ QByteArray Manifest::toJson() const
         list.append(fromFile(file));
     const QJsonObject document{
         {u"schema"_s, Schema},
-        {u"rollcall"_s, QStringLiteral(ROLLCALL_VERSION)},
+        {u"rollcall"_s, QString::fromLatin1(programVersion())},
         {u"cluster"_s, head.cluster},
         {u"createdAt"_s, fromTime(head.createdAt)},
         {u"window"_s, QJsonObject{{u"from"_s, fromTime(head.from)}, {u"to"_s, fromTime(head.to)}}},

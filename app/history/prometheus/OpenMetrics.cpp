@@ -3,6 +3,7 @@
 #include "history/prometheus/OpenMetrics.h"
 
 #include "base/PlainText.h"
+#include "base/ProgramVersion.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemFaults.h"
 #include "health/model/ConnectionLimits.h"
@@ -160,10 +161,11 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
                          const std::vector<MaintenanceWindow> &windows)
 {
     Exposition out(state.file->name);
-    out.add(
-        "cluster_info", "The cluster, and the version of Rollcall that watches it.",
-        {{"group", state.file->group}, {"product", state.file->product}, {"version", QStringLiteral(ROLLCALL_VERSION)}},
-        1);
+    out.add("cluster_info", "The cluster, and the version of Rollcall that watches it.",
+            {{"group", state.file->group},
+             {"product", state.file->product},
+             {"version", QString::fromLatin1(programVersion())}},
+            1);
     out.add("offline", "Whether Rollcall itself is cut off from the cluster.", {}, state.isOffline);
     out.add("maintenance", "Whether a maintenance window covers the whole cluster.", {},
             isMaintained(windows, {}, state.utc));

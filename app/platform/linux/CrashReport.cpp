@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "platform/CrashReport.h"
 
+#include "base/ProgramVersion.h"
+
 #include <QFile>
 #include <QStandardPaths>
 #include <array>
@@ -76,7 +78,9 @@ void writeReport(int signal)
     const int file = ::open(g_path.data(), O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
     if (file < 0)
         return;
-    put(file, "Rollcall " ROLLCALL_VERSION "\nQt ");
+    put(file, "Rollcall ");
+    put(file, programVersion());
+    put(file, "\nQt ");
     put(file, qVersion());
     put(file, "\nSignal ", signal);
     put(file, "\nUnix time ", std::time(nullptr));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/recorder/RecorderMachine.h"
 
+#include "base/ProgramVersion.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "health/model/ClusterState.h"
@@ -82,7 +83,7 @@ QString RecorderMachine::obstacleIn(const Answers &answers, const QVersionNumber
     if (version.isNull())
         return tr("Rollcall is not installed there, or does not start.");
     // An older release would refuse what this one writes into a cluster file. Patches add nothing to it.
-    if (version < QVersionNumber(QVersionNumber::fromString(ROLLCALL_VERSION).segments().first(2)))
+    if (version < QVersionNumber(QVersionNumber::fromString(programVersion()).segments().first(2)))
         return tr("Rollcall %1 is too old for this. Upgrade it there first.").arg(version.toString());
     if (!answers.contains(u"systemd"_s))
         return tr("systemd runs no services for %1 there.").arg(answers.value(u"user"_s));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The commands as a script sees them: streams, exit status, signals.
 #include "Program.h"
+#include "base/ProgramVersion.h"
 #include "support/VirtualCommand.h"
 
 #include <QFileInfo>
@@ -53,7 +54,7 @@ TEST(Commands, VersionAndHelpNeedNoDisplay)
 {
     Program version({u"--version"_s});
     EXPECT_EQ(version.status(), 0);
-    EXPECT_EQ(version.out, "rollcall " ROLLCALL_VERSION "\n");
+    EXPECT_EQ(version.out, QByteArray("rollcall ").append(programVersion()).append('\n'));
     for (const QStringList &arguments : {QStringList{u"--help"_s}, QStringList{u"check"_s, u"--help"_s}}) {
         Program help(arguments);
         EXPECT_EQ(help.status(), 0);

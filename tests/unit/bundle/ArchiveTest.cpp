@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ArchiveFixture.h"
 #include "ZipForgery.h"
+#include "base/ProgramVersion.h"
 #include "bundle/archive/ZipArchive.h"
 
 #include <QProcess>
@@ -61,7 +62,7 @@ TEST_F(ArchiveTest, WritesTheManifestAsPromised)
     const QByteArray text = openFiles({output}).value()->read(u"manifest.json"_s).value();
     const QJsonObject manifest = QJsonDocument::fromJson(text).object();
     EXPECT_EQ(manifest.value("schema"_L1), 1);
-    EXPECT_EQ(manifest.value("rollcall"_L1), QStringLiteral(ROLLCALL_VERSION));
+    EXPECT_EQ(manifest.value("rollcall"_L1), QString::fromLatin1(programVersion()));
     EXPECT_EQ(manifest.value("cluster"_L1), u"production"_s);
     EXPECT_EQ(manifest.value("createdAt"_L1), u"2026-11-20T20:23:42.100Z"_s);
     EXPECT_EQ(manifest.value("window"_L1),

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
+#include "base/ProgramVersion.h"
 
 #include <algorithm>
 #include <random>
@@ -111,10 +112,11 @@ TEST(Report, Whole)
         R"("severity":"critical","since":"2026-11-20T20:00:15.040Z"}],"goroutines":null,)"
         R"("gossipAddress":"10.0.0.2","holds":null,"hostname":"app2","latencyMs":null,"name":"app2","product":"mattermost",)"
         R"("schemaVersion":"121","searchBackend":null,"sees":null,"state":"critical",)"
-        R"("url":"http://10.0.0.2:8065","version":null}],"parts":[],"proxy":null,"rollcall":")" ROLLCALL_VERSION
-        R"(","schema":1,)"
-        R"("startedAt":"2026-11-20T20:00:00.000Z","state":"critical",)"
-        R"("verdict":"app2 is down: connection refused, twice in 15 s; app1 is healthy on 10.11.2."})");
+        R"("url":"http://10.0.0.2:8065","version":null}],"parts":[],"proxy":null,"rollcall":")" +
+            std::string(programVersion()) +
+            R"(","schema":1,)"
+            R"("startedAt":"2026-11-20T20:00:00.000Z","state":"critical",)"
+            R"("verdict":"app2 is down: connection refused, twice in 15 s; app1 is healthy on 10.11.2."})");
 }
 
 TEST(Report, ProxyFindingsNameNoNode)

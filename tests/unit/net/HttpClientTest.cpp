@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Fetch.h"
+#include "base/ProgramVersion.h"
 #include "net/BodyStream.h"
 #include "support/FakeClock.h"
 #include "support/WaitFor.h"
@@ -97,7 +98,7 @@ TEST_F(HttpClientTest, AsksForWhatWasWritten)
     EXPECT_EQ(asked.header("X-One"), "1");
     EXPECT_TRUE(asked.head.contains("X-Empty:"));
     EXPECT_EQ(asked.header("Authorization"), "Bearer t0ken");
-    EXPECT_EQ(asked.header("User-Agent"), "rollcall/" ROLLCALL_VERSION);
+    EXPECT_EQ(asked.header("User-Agent"), QByteArray("rollcall/").append(programVersion()));
     EXPECT_TRUE(asked.header("Accept-Encoding").contains("gzip"));
     EXPECT_FALSE(asked.head.contains("Cookie"));
 }

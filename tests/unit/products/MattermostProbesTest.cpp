@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/ProgramVersion.h"
 #include "unit/products/Asking.h"
 
 using namespace rollcall;
@@ -138,7 +139,7 @@ TEST(MattermostProbes, CarryTheTokenOnlyToTheNodesOrigin)
         EXPECT_FALSE(probe->endpoint.contains(u"abcdef"_s));
         if (!probe->isHttp())
             continue;
-        const std::vector<HttpHeader> wanted = {{"User-Agent", "Rollcall/" ROLLCALL_VERSION}};
+        const std::vector<HttpHeader> wanted = {{"User-Agent", QByteArray("Rollcall/").append(programVersion())}};
         EXPECT_EQ(probe->http().headers, wanted);
     }
 }
