@@ -52,12 +52,14 @@ HostFetch::HostFetch(HostAccess &access, const ClusterState &state, HostAnswers 
     }
 }
 
-void HostFetch::start()
+void HostFetch::start(const QHash<QString, QString> &passwords)
 {
     if (m_hosts.empty())
         QTimer::singleShot(0, this, &HostFetch::finished);
-    for (const auto &host : m_hosts)
+    for (const auto &host : m_hosts) {
+        host->collection->usePassword(passwords.value(host->collection->machine().login));
         host->collection->start();
+    }
 }
 
 void HostFetch::take(Host &host)
@@ -66,6 +68,8 @@ void HostFetch::take(Host &host)
     const QString node = plainText(machine.node, 64);
     if (!host.refused.isEmpty() && !machine.isProxy)
         host.output += "Site.sudo=refused\n";
+    if (!host.refused.isEmpty() && !m_needPassword.contains(machine.login))
+        m_needPassword << machine.login;
     if (host.hasAnswered)
         m_answers.add(machine.node, QString::fromUtf8(host.output));
     else if (!machine.isBorrowed || !machine.container.isEmpty()) // otherwise nobody said that the proxy is there

@@ -5,6 +5,7 @@
 #include "audit/HostAnswers.h"
 #include "host/HostAccess.h"
 
+#include <QHash>
 #include <QObject>
 #include <map>
 #include <memory>
@@ -22,7 +23,10 @@ public:
     /// Adds to `answers`, which must outlive this object, as `access` must.
     HostFetch(HostAccess &access, const ClusterState &state, HostAnswers &answers, QObject *parent = nullptr);
 
-    void start();
+    /// `passwords`: those of sudo, by login.
+    void start(const QHash<QString, QString> &passwords = {});
+    /// The logins whose sudo wants a password, and got none or a wrong one.
+    const QStringList &needPassword() const { return m_needPassword; }
     /// What could not be had, and why: one English line each.
     const QStringList &problems() const { return m_problems; }
 
@@ -46,6 +50,7 @@ private:
     std::size_t m_finished = 0;
     std::map<QString, QStringList> m_failures; ///< nodes without any answer, by the reason
     QStringList m_problems;
+    QStringList m_needPassword;
 };
 
 } // namespace rollcall

@@ -31,8 +31,11 @@ void GuideCommand::readKept()
         agreements.agreeForThisRun(awaited);
     std::erase_if(awaited, [&agreements](const Agreement &each) { return agreements.covers(each); });
     const auto fetch = [this, requests](bool) {
-        m_keptFetch = std::make_unique<KeptFetch>(m_watch->watch().hosts(), requests, *m_kept);
-        connect(m_keptFetch.get(), &KeptFetch::finished, this, &GuideCommand::finish, Qt::QueuedConnection);
+        m_keptFetch = std::make_unique<KeptFetch>(m_watch->watch().hosts(), requests, *m_kept, *m_passwords);
+        connect(
+            m_keptFetch.get(), &KeptFetch::finished, this,
+            [this] { askForPassword(m_keptFetch->needPassword(), &GuideCommand::readKept, &GuideCommand::finish); },
+            Qt::QueuedConnection);
     };
     m_question = TrustQuestion::ask(awaited, agreements, m_invocation, m_terminal, fetch);
     if (!m_question)

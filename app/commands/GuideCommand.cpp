@@ -12,10 +12,9 @@
 #include "guide/rollout/PastProcedures.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "guide/rollout/Rollback.h"
+#include "guide/run/LoginCheck.h"
 #include "guide/run/ScriptExport.h"
 #include "health/model/SiteShape.h"
-#include "host/SshAccess.h"
-#include "platform/Streams.h"
 #include "trust/HostAgreement.h"
 
 #include <QFileInfo>
@@ -189,15 +188,13 @@ Result<void> GuideCommand::startRound()
     if (data && !data.value().complaint.isEmpty())
         complain(m_terminal.errors, data.value().complaint);
     connect(&m_watch->watch(), &Watch::finished, this, &GuideCommand::fetchFromHosts);
-    m_outputs = std::make_unique<HostOutputs>(m_watch->watch().file(), m_answers, m_terminal.errors, m_kept.get());
+    m_outputs = std::make_unique<HostOutputs>(m_watch->watch().file(), m_pasted, m_terminal.errors, m_kept.get());
     return m_outputs->read(m_wish.hostOutputs, [this] { ask(); });
 }
 
 std::vector<Agreement> GuideCommand::awaitedForHosts() const
 {
-    return awaitedHostAgreements(m_watch->watch().file(), m_watch->agreements(),
-                                 m_wish.kind().isUpgrade() || m_wish.kind().copiesData() || m_wish.kind().isCleanUp() ||
-                                     m_wish.kind().disablesPlugin());
+    return awaitedHostAgreements(m_watch->watch().file(), m_watch->agreements(), true);
 }
 
 void GuideCommand::ask()
@@ -268,6 +265,7 @@ void GuideCommand::end(int status)
 {
     if (std::exchange(m_isFinished, true))
         return;
+    m_hidden.reset();
     if (m_alerts && m_alerts->owesMessages())
         complain(m_terminal.errors, u"an alert is still open; rollcall watch or the window will send its end"_s);
     Q_EMIT finished(status);
@@ -282,13 +280,7 @@ void GuideCommand::fetchFromHosts()
         return fail(usageError(
             u"%1 needs --to: %2"_s.arg(m_wish.procedure, versionAdvice(*m_watch->watch().state(), m_wish.kind(),
                                                                        m_rules->upgrades.value().data))));
-    m_fetch = std::make_unique<HostFetch>(m_watch->watch().hosts(), *m_watch->watch().state(), m_answers);
-    connect(m_fetch.get(), &HostFetch::finished, this,
-            m_wish.kind().isCleanUp()        ? &GuideCommand::readKept
-            : m_wish.kind().disablesPlugin() ? &GuideCommand::readPluginCalls
-                                             : &GuideCommand::finish,
-            Qt::QueuedConnection);
-    m_fetch->start();
+    readHosts();
 }
 
 void GuideCommand::finish()
@@ -365,6 +357,11 @@ void GuideCommand::finish()
             return fail(possible.error());
     }
     if (m_wish.runs && steps) {
+        if (const QStringList unread = unreadNodes(*steps, m_answers); !unread.isEmpty())
+            return refuse(u"nothing was run: Rollcall has not read %1, where sudo needs a password\n"
+                          "Run this in a terminal, without --json or --quiet, and type the password. Or run the script "
+                          "of rollcall audit --host-script there, and pass its output with --host-output."_s.arg(
+                              Wording::plain(unread.join(u", "_s), 400)));
         if (const Result<RunScope> scope = RunScope::of(*steps, 0, *state, m_rehearsal != nullptr);
             !scope && prepared.file == state->file)
             return refuse(scope.error().message + u"; use --follow"_s);
@@ -475,7 +472,8 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     options.session.workFolder = OngoingWork::usualFolder();
     options.session.isRehearsal = m_rehearsal != nullptr;
     options.session.clusterFile = clusterArgument();
-    options.session.asksForPassword = streams::isTerminal(streams::In) && !m_invocation.isJson && !m_invocation.isQuiet;
+    options.session.asksForPassword = canAskForPassword();
+    options.passwords = m_passwords;
     options.leftAt = leftAt;
     options.aborts = m_wish.procedure == "abort"_L1;
     options.confirmsManual = m_wish.confirmsManual;

@@ -14,6 +14,7 @@
 #include "guide/plan/Blockers.h"
 #include "guide/rollout/OtherProcedure.h"
 #include "guide/run/KeptFetch.h"
+#include "platform/HiddenTyping.h"
 #include "platform/SystemClock.h"
 #include "watch/RehearsalClient.h"
 
@@ -46,6 +47,11 @@ private:
     void ask();
     void begin();
     void fetchFromHosts();
+    void readHosts();
+    void takeHosts();
+    bool canAskForPassword() const;
+    /// Forgets the passwords of these logins, and asks for a new one. With it, `readAgain` is called; else `goOn`.
+    void askForPassword(const QStringList &logins, void (GuideCommand::*readAgain)(), void (GuideCommand::*goOn)());
     void readKept();
     /// Ends the command.
     void printKept(const Preparation &prepared);
@@ -80,7 +86,11 @@ private:
     std::unique_ptr<Timer> m_lingering;      ///< while only alerts delay the exit
     int m_status = 0;                        ///< of that exit
     std::optional<TrialResult> m_trial;
-    HostAnswers m_answers;
+    HostAnswers m_pasted;  ///< by `--host-output`
+    HostAnswers m_answers; ///< those, and what was read
+    std::shared_ptr<SudoPasswords> m_passwords = std::make_shared<SudoPasswords>();
+    std::unique_ptr<HiddenTyping> m_hidden; ///< null unless a password is awaited
+    bool m_isPasswordDeclined = false;
     std::unique_ptr<HostOutputs> m_outputs;
     std::unique_ptr<HostFetch> m_fetch;
     std::shared_ptr<KeptList> m_kept = std::make_shared<KeptList>();

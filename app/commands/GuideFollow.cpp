@@ -123,7 +123,8 @@ bool GuideFollow::begin(std::optional<RunScope> granted)
          .readStacks =
              [&watch = m_watch](const QStringList &nodes, auto done) {
                  return DumpFetch::start(watch.bundleSource(), nodes, std::move(done));
-             }},
+             },
+         .passwords = m_options.passwords},
         m_clock, session);
     if (!opened) {
         fail(opened.error());

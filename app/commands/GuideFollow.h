@@ -43,6 +43,7 @@ public:
         const Agreements *agreements = nullptr; ///< null: no recorder is told
         QString leftAt = {};    ///< where the journal was interrupted, if the person has yet to choose a way on
         QStringList flags = {}; ///< that a command which goes on needs too
+        std::shared_ptr<SudoPasswords> passwords = std::make_shared<SudoPasswords>(); ///< typed before the plan
     };
 
     /// The watch runs already or is started by the owner; both outlive this.

@@ -68,7 +68,8 @@ QString commandsText(const std::vector<AgreementGroup> &groups)
                ? text
                : QString(
                      text +
-                     u"  ([sudo -n]: only where your user gets no output, and never with a password; "
+                     u"  ([sudo -n]: only where your user gets no output, and with a password only if you type it into "
+                     u"a guide; "
                      "[automatic]: may run by itself, even while all is well; {data}: the server's folder of uploaded files)\n"_s);
 }
 

@@ -40,6 +40,8 @@ public:
     virtual const HostMachine &machine() const = 0;
     /// What runs, in this order.
     virtual const std::vector<HostCommand> &commands() const = 0;
+    /// Before start(): lets the commands' `sudo -n` work with this password. A wrong one is tried only once.
+    virtual void usePassword(const QString &) {}
     virtual void start() = 0;
     /// Ends the connection. Commands without an outcome get Cancelled, or Partial if there was output.
     virtual void cancel() = 0;

@@ -43,6 +43,16 @@ bool isSudoRefusal(const QString &reason)
     return reason.startsWith("sudo: "_L1) || reason.startsWith("Sorry, user "_L1) || reason.contains("sudoers"_L1);
 }
 
+/// Tries the password once, and fails if it is wrong. Otherwise each later sudo is unlocked first, as in remote-run.sh.
+/// The shell reads this from the connection, and printf is built in, so the password is on no command line.
+QString sudoWith(QString password)
+{
+    return u"rollcall_password='"_s + password.replace(u'\'', u"'\\''"_s) + uR"('
+rollcall_sudo=$(command -v sudo)
+rollcall_unlock() { printf '%s\n' "$rollcall_password" | "$rollcall_sudo" -S -p '' -v; }
+rollcall_unlock && sudo() { rollcall_unlock || return; "$rollcall_sudo" "$@"; return; })"_s;
+}
+
 } // namespace
 
 SshCollection::SshCollection(Clock &clock, SshProcess::Options ssh, bool isAskedFor, SshAccess::IsAgreed isAgreed,
@@ -117,7 +127,7 @@ void SshCollection::greet()
     m_out = FramedOutput(m_mark);
     m_err = FramedOutput(m_mark);
     beginPart();
-    send(hostPreamble());
+    send(m_password.isEmpty() ? hostPreamble() : QString(hostPreamble() + u'\n' + sudoWith(m_password)));
 }
 
 /// Runs a line. The mark and the status follow on both streams, because ssh does not keep their order.
@@ -141,7 +151,10 @@ void SshCollection::run(bool asRoot)
     m_state = State::Running;
     m_isAsRoot = asRoot;
     beginPart();
-    send(u"( "_s + (asRoot ? command.asRoot : command.shell) + u" ) </dev/null"_s);
+    QString line = asRoot ? command.asRoot : command.shell;
+    if (!m_password.isEmpty()) // xargs cannot call the shell's function
+        line.replace("xargs -I@ sudo -n "_L1, "sudo -n xargs -I@ "_L1);
+    send(u"( "_s + line + u" ) </dev/null"_s);
     m_ssh.setIdle(false);
     m_ssh.forgetAttempts();
     m_ssh.setDeadline(command.timeout);
@@ -162,6 +175,8 @@ void SshCollection::read(const QByteArray &newErrors)
         m_exitStatus = output.exitStatus;
     if (!m_exitStatus || !m_hasErrorsEnded)
         return;
+    if (m_state == State::LoggingIn && *m_exitStatus != 0)
+        m_password.clear(); // trying it again on the next connection could lock the account
     if (m_state == State::LoggingIn)
         run(false);
     else if (m_state == State::Running)

@@ -21,6 +21,7 @@ public:
 
     const HostMachine &machine() const override { return m_machine; }
     const std::vector<HostCommand> &commands() const override { return m_commands; }
+    void usePassword(const QString &password) override { m_password = password; }
     void start() override;
     void cancel() override;
     /// Instead of start(), and again after finished(): runs these, and keeps the connection for the next ones
@@ -52,6 +53,7 @@ private:
     SshAccess::IsAgreed m_isAgreed;
     const HostMachine m_machine;
     std::vector<HostCommand> m_commands;
+    QString m_password; ///< of sudo; empty: none, or it was wrong
     bool m_stays = false;
     State m_state = State::Idle;
     int m_lostConnections = 0;

@@ -16,6 +16,7 @@ public:
     {}
     const HostMachine &machine() const override { return m_machine; }
     const std::vector<HostCommand> &commands() const override { return m_commands; }
+    void usePassword(const QString &given) override { password = given; }
     void start() override
     {
         QMetaObject::invokeMethod(
@@ -28,6 +29,8 @@ public:
             Qt::QueuedConnection);
     }
     void cancel() override {}
+
+    QString password;
 
 private:
     HostMachine m_machine;

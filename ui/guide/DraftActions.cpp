@@ -21,7 +21,14 @@ DraftActions::DraftActions(const PageContext &context, GuideSessions &guide, Gui
       m_draft(draft),
       m_dialogs(dialogs),
       m_page(page)
-{}
+{
+    const auto goOn = [this] {
+        if (m_afterReading && !m_draft.isReadingKept())
+            std::exchange(m_afterReading, {})();
+    };
+    // Queued, because the list of a clean-up is read right after the hosts.
+    connect(&draft, &GuideDraft::changed, this, goOn, Qt::QueuedConnection);
+}
 
 void DraftActions::follow(const QString &link, const QString &row)
 {
@@ -41,18 +48,28 @@ void DraftActions::follow(const QString &link, const QString &row)
         askForKept();
     } else if (link == "hosts"_L1) {
         readHosts(true);
+    } else if (link == "password"_L1) {
+        askForPassword({});
     } else if (link == "check"_L1) {
         Q_EMIT m_page.probeWanted();
         readHosts(false);
     }
 }
 
-void DraftActions::readHosts(bool mayAsk)
+void DraftActions::readHosts(bool mayAsk, const std::function<void()> &then)
 {
     const ClusterKey cluster = m_page.cluster();
     if (!m_guide.hosts() || !m_clusters.whyNotAsked(cluster).isEmpty())
         return;
-    const auto read = [this] { m_draft.readHosts(*m_guide.hosts()); };
+    const auto read = [this, then] {
+        m_draft.readHosts(*m_guide.hosts());
+        m_afterReading = [this, then] {
+            if (m_draft.isPasswordWrong())
+                askForPassword(then);
+            else if (then)
+                then();
+        };
+    };
     AgreementRequest request = mayAsk ? m_clusters.awaitedForHosts(cluster) : AgreementRequest();
     if (mayAsk && request.agreements.empty() && m_draft.lacksInstallation()) {
         request.agreements = installationAgreements(*m_clusters.state(cluster)->file);
@@ -63,6 +80,69 @@ void DraftActions::readHosts(bool mayAsk)
         read();
     else
         askForHosts(&m_page, m_prompts, m_clusters, request, read);
+}
+
+void DraftActions::run(Milliseconds soak, bool mayAskForConsent)
+{
+    const ClusterKey cluster = m_page.cluster();
+    const auto retry = [this, cluster, soak](bool mayAsk) {
+        if (m_page.cluster() == cluster && m_page.isVisible() && !m_guide.of(cluster))
+            run(soak, mayAsk);
+    };
+    const bool canRead = m_guide.hosts() && !m_guide.isRehearsal(cluster) && m_clusters.whyNotAsked(cluster).isEmpty();
+    if (canRead && m_draft.isReadingKept()) {
+        m_afterReading = std::bind_front(retry, mayAskForConsent);
+        Q_EMIT m_page.announced(tr("Reading the hosts…"));
+    } else if (canRead && mayAskForConsent && m_draft.lacksInstallation() &&
+               !installationAgreements(*m_draft.state()->file).empty()) {
+        readHosts(true, std::bind_front(retry, false));
+    } else if (m_draft.runsOnUnreadHost()) {
+        askForPassword(std::bind_front(retry, false));
+    } else {
+        m_dialogs.start(m_draft, soak, true);
+    }
+}
+
+QString DraftActions::whoNeedsPassword() const
+{
+    return (m_draft.isPasswordWrong() ? tr("sudo did not accept the password for %1.")
+                                      : tr("To read the installation, sudo needs a password for %1."))
+        .arg(Wording::plain(m_draft.needPassword().join(u", "_s), 400));
+}
+
+QString DraftActions::whyNoRun() const
+{
+    return tr("Rollcall runs nothing on a host that it has not read. Enter the password, or export the plan and "
+              "follow it by hand.");
+}
+
+GuideSection DraftActions::passwordSection() const
+{
+    GuideSection section{.id = u"password"_s};
+    if (!m_draft.needPassword().isEmpty())
+        section.rows.push_back({.id = u"password"_s,
+                                .mark = GuideMark::Warning,
+                                .text = whoNeedsPassword(),
+                                .details = m_draft.runsOnUnreadHost() ? QStringList{whyNoRun()} : QStringList(),
+                                .actions = {{u"password"_s, tr("Enter the Password…")}}});
+    return section;
+}
+
+void DraftActions::askForPassword(const std::function<void()> &then)
+{
+    m_dialogs.askForPassword(
+        {whoNeedsPassword()},
+        [this, then, cluster = m_page.cluster()](const QString &password) {
+            if (m_page.cluster() != cluster)
+                return;
+            m_draft.setPassword(password);
+            readHosts(false, then);
+            Q_EMIT m_page.announced(tr("Reading the hosts…"));
+        },
+        [this] {
+            if (m_draft.runsOnUnreadHost())
+                Q_EMIT m_page.announced(whyNoRun());
+        });
 }
 
 void DraftActions::readChanges()

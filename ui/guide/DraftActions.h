@@ -18,7 +18,12 @@ public:
 
     /// A link or button of the plan; see GuideSections.h.
     void follow(const QString &link, const QString &row);
-    void readHosts(bool mayAsk);
+    /// `then` is called once they are read.
+    void readHosts(bool mayAsk, const std::function<void()> &then = {});
+    /// Reads the hosts that are still unread, with consent and the password of sudo. Then it begins the review.
+    void run(Milliseconds soak, bool mayAskForConsent = true);
+    /// Without rows unless sudo wants a password.
+    GuideSection passwordSection() const;
     /// Fetches when the plugins were changed.
     void readChanges();
     void tryOnCopy();
@@ -27,6 +32,9 @@ public:
 private:
     /// Shows the script that lists what is kept, and runs it once that is agreed.
     void askForKept();
+    void askForPassword(const std::function<void()> &then);
+    QString whoNeedsPassword() const;
+    QString whyNoRun() const;
     void openTrial();
     void forgetTrial();
     /// By the time a trial ends, another cluster may be shown, or this one closed.
@@ -40,6 +48,7 @@ private:
     ProcedureDialogs &m_dialogs;
     Page &m_page;
     Job m_changes;
+    std::function<void()> m_afterReading;
 };
 
 } // namespace rollcall

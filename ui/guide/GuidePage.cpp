@@ -182,7 +182,7 @@ void GuidePage::makeFooter()
     row->addStretch();
     m_start =
         add(tr("Step &by Step"), u"guideStart"_s, {}, [this] { m_dialogs.start(m_draft, m_form->soak(), false); });
-    m_run = add({}, u"guideRun"_s, {}, [this] { m_dialogs.start(m_draft, m_form->soak(), true); });
+    m_run = add({}, u"guideRun"_s, {}, [this] { m_planning.run(m_form->soak()); });
     m_copy = add(tr("Copy Summary"), u"guideCopy"_s, tr("A few lines to paste into a chat"), [this] {
         QApplication::clipboard()->setText(guide_sections::report(session()->rollout(), m_guide.utc()).text);
         Q_EMIT announced(tr("Copied the summary."));
@@ -414,6 +414,8 @@ void GuidePage::refresh()
     if (!running) {
         m_announced = m_rehearsed = QString();
         m_dialogs.forgetName();
+    } else {
+        m_draft.forgetPasswords(); // the procedure has them now
     }
     m_isListingKept = m_isListingKept && !running;
     m_isListingPlugins = m_isListingPlugins && !running;
@@ -519,6 +521,8 @@ void GuidePage::showPlan()
     std::vector<GuideSection> sections;
     if (const GuideSessions::Interrupted *interrupted = m_guide.interrupted(m_cluster))
         sections.push_back(guide_sections::interrupted(*interrupted));
+    if (GuideSection password = m_planning.passwordSection(); !password.rows.empty())
+        sections.push_back(std::move(password));
     for (GuideSection &section : guide_sections::plan(m_draft))
         sections.push_back(std::move(section));
     m_sheet->setSections(std::move(sections));

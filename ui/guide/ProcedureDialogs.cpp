@@ -131,8 +131,8 @@ void ProcedureDialogs::start(const GuideDraft &draft, Milliseconds soak, bool ru
             return report(all.error());
         scope = all.value();
     }
-    const auto begin = [this, cluster, plan, soak, scope] {
-        const Result<void> started = cluster.isOpen() ? m_guide.start(cluster, plan, soak) : Result<void>();
+    const auto begin = [this, cluster, plan, soak, scope, passwords = draft.passwords()] {
+        const Result<void> started = cluster.isOpen() ? m_guide.start(cluster, plan, soak, passwords) : Result<void>();
         report(started);
         if (!started || !cluster.isOpen())
             return;
@@ -156,6 +156,19 @@ void ProcedureDialogs::askForGoAhead(Review review, const ProcedurePlan &plan, c
     review.listing = RunListing::of(plan, scope, words::wording().language());
     review.exported = [this, plan] { exportScripts(plan); };
     Q_EMIT reviewWanted(review);
+}
+
+void ProcedureDialogs::askForPassword(QStringList lines, std::function<void(const QString &)> done,
+                                      std::function<void()> refused)
+{
+    lines << tr("Rollcall keeps it in memory for this procedure, and stores it nowhere.");
+    Question question{.title = tr("Password for sudo"),
+                      .text = lines.join(u'\n'),
+                      .confirm = tr("&Go On"),
+                      .typed = {},
+                      .isSecret = true};
+    question.refused = std::move(refused);
+    m_prompts.askReason(&m_page, question, tr("Password"), 1, std::move(done));
 }
 
 void ProcedureDialogs::exportScripts(const ProcedurePlan &plan)
@@ -195,15 +208,19 @@ void ProcedureDialogs::act(const ProcedureAction &wanted)
         else if (!done)
             report(done.error());
     };
+    const auto decline = [guide, shown] { guide ? guide->decline(shown) : void(); };
+    if (shown.kind == Password && guide->stop()) {
+        QStringList lines;
+        std::ranges::transform(guide->stop()->advice.details, std::back_inserter(lines), guide_words::text);
+        return askForPassword(lines, perform, decline);
+    }
     std::optional<Question> question = questionFor(*guide, shown);
     if (!question)
         return perform();
-    question->refused = [guide, shown] { guide ? guide->decline(shown) : void(); };
+    question->refused = decline;
     if (shown.scope)
         askForGoAhead({*question, {}, {}, perform}, shown.wayBack ? *shown.wayBack : *guide->state().plan,
                       *shown.scope);
-    else if (shown.kind == Password)
-        m_prompts.askReason(&m_page, *question, tr("Password"), 1, perform);
     else if (shown.kind == Override)
         m_prompts.askReason(&m_page, *question, tr("Reason"), ShortestReason, perform);
     else if (shown.kind == Abort)
@@ -225,16 +242,6 @@ std::optional<ProcedureDialogs::Question> ProcedureDialogs::questionFor(const Gu
                         .confirm = tr("&Run"),
                         .typed = nameToType(),
                         .destroys = state.current() && state.current()->traits.has(PlanTrait::AsksAgain)};
-    if (action.kind == Password && guide.stop()) {
-        QStringList lines;
-        std::ranges::transform(guide.stop()->advice.details, std::back_inserter(lines), guide_words::text);
-        lines << tr("Rollcall keeps it in memory for this procedure, and stores it nowhere.");
-        return Question{.title = tr("Password for sudo"),
-                        .text = lines.join(u'\n'),
-                        .confirm = tr("&Go On"),
-                        .typed = {},
-                        .isSecret = true};
-    }
     if (!action.offer.commands.empty())
         return beforeStep(guide, action);
     if (action.kind == Abort)

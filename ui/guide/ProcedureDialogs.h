@@ -23,6 +23,8 @@ public:
     /// With `runs`, asks for one go-ahead; otherwise the user goes step by step.
     void start(const GuideDraft &draft, Milliseconds soak, bool runs);
     void act(const ProcedureAction &wanted);
+    /// For sudo. `lines` say who needs it.
+    void askForPassword(QStringList lines, std::function<void(const QString &)> done, std::function<void()> refused);
     void exportReport();
     void exportScripts(const ProcedurePlan &plan);
 

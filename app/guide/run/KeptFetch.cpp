@@ -7,7 +7,6 @@
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/RolloutState.h"
-#include "guide/rollout/StepRunner.h"
 
 #include <QDir>
 #include <QTimer>
@@ -20,7 +19,7 @@ std::vector<KeptFetch::Request> KeptFetch::requestsFor(const CleanUp &cleanUp, c
 {
     std::vector<Request> requests;
     for (const StepOffer::Command &each : wholeOfferOf(cleanUp.listing, file).commands) {
-        // Nobody could type a password.
+        // sudo must fail rather than wait for a password.
         const QString script = u"sudo -n "_s + each.remote.shell.section(u' ', 1);
         requests.push_back({{.node = each.host, .login = each.remote.login, .jumpHost = each.remote.jumpHost},
                             {.name = u"kept"_s,
@@ -32,14 +31,15 @@ std::vector<KeptFetch::Request> KeptFetch::requestsFor(const CleanUp &cleanUp, c
     return requests;
 }
 
-KeptFetch::KeptFetch(HostAccess &access, const std::vector<Request> &requests, KeptList &list)
+KeptFetch::KeptFetch(HostAccess &access, const std::vector<Request> &requests, KeptList &list,
+                     const SudoPasswords &passwords)
 {
     for (const Request &request : requests)
-        ask(access, request, list);
+        ask(access, request, list, passwords.value(request.machine.login));
     QTimer::singleShot(0, this, &KeptFetch::countDown);
 }
 
-void KeptFetch::ask(HostAccess &access, const Request &request, KeptList &list)
+void KeptFetch::ask(HostAccess &access, const Request &request, KeptList &list, const QString &password)
 {
     std::unique_ptr<HostCollection> collection = access.collectFilled(request.machine, {request.command});
     if (!collection)
@@ -48,14 +48,18 @@ void KeptFetch::ask(HostAccess &access, const Request &request, KeptList &list)
     connect(collection.get(), &HostCollection::output, this,
             [output](const HostCommand &, const QByteArray &chunk) { *output += chunk; });
     connect(collection.get(), &HostCollection::ended, this,
-            [this, output, &list, host = request.machine.node](const HostCommand &, const HostOutcome &outcome) {
+            [this, output, &list, host = request.machine.node,
+             login = request.machine.login](const HostCommand &, const HostOutcome &outcome) {
                 if (!list.add(QString::fromUtf8(*output), host).isEmpty())
                     return;
+                if (asksForPassword(outcome.reason) && !m_needPassword.contains(login))
+                    m_needPassword << login;
                 // `rollcall trust` cannot know this script, since its values come from the host.
                 const QString why = QString(outcome.reason).remove(u"; see rollcall trust"_s);
                 m_problems << Wording::plain(host, 64) + u": "_s + (why.isEmpty() ? u"its list cannot be read"_s : why);
             });
     connect(collection.get(), &HostCollection::finished, this, &KeptFetch::countDown);
+    collection->usePassword(password);
     ++m_open;
     m_collections.emplace_back(std::move(collection))->start();
 }

@@ -4,6 +4,7 @@
 
 #include "guide/plan/CleanUp.h"
 #include "guide/plan/KeptList.h"
+#include "guide/rollout/StepRunner.h"
 #include "host/HostAccess.h"
 
 namespace rollcall {
@@ -23,23 +24,27 @@ public:
     static std::vector<Request> requestsFor(const CleanUp &cleanUp, const ClusterFile &file);
 
     /// Starts at once. Adds to `list`, which must outlive this object, as `access` must.
-    KeptFetch(HostAccess &access, const std::vector<Request> &requests, KeptList &list);
+    KeptFetch(HostAccess &access, const std::vector<Request> &requests, KeptList &list,
+              const SudoPasswords &passwords = {});
 
     bool isFinished() const { return m_open == 0; }
     /// What could not be had, and why: one English line each.
     const QStringList &problems() const { return m_problems; }
+    /// The logins whose sudo wants a password, and got none or a wrong one.
+    const QStringList &needPassword() const { return m_needPassword; }
 
 Q_SIGNALS:
     /// Once, from the event loop.
     void finished();
 
 private:
-    void ask(HostAccess &access, const Request &request, KeptList &list);
+    void ask(HostAccess &access, const Request &request, KeptList &list, const QString &password);
     void countDown();
 
     std::vector<std::unique_ptr<HostCollection>> m_collections;
     int m_open = 1;
     QStringList m_problems;
+    QStringList m_needPassword;
 };
 
 /// For GuideRequest::unfinished: those of the journals in the usual folder, and of the procedures that have told of

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/run/LoginCheck.h"
 
+#include "audit/HostAnswers.h"
 #include "guide/rollout/HostLock.h"
 
 namespace rollcall {
@@ -61,5 +62,18 @@ LoginCheck::LoginCheck(Clock &clock, const RolloutState &state, const std::vecto
                 done(stopFor(failures, passwords));
             })
 {}
+
+QStringList unreadNodes(const ProcedurePlan &plan, const HostAnswers &answers)
+{
+    QStringList nodes;
+    for (const ProcedureStep &step : plan.steps) {
+        for (const ProcedureCommand &command : step.commands) {
+            const HostFacts *host = answers.host(command.host);
+            if (host && host->installation.isSudoRefused && !nodes.contains(command.host))
+                nodes << command.host;
+        }
+    }
+    return nodes;
+}
 
 } // namespace rollcall

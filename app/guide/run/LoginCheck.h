@@ -7,6 +7,8 @@
 
 namespace rollcall {
 
+class HostAnswers;
+
 /// Tries the logins of a run and their sudo, and looks for another guide's locks. Destroying it gives up.
 class LoginCheck final
 {
@@ -21,5 +23,8 @@ public:
 private:
     ParallelRun m_run;
 };
+
+/// The nodes on which the plan has commands, although sudo kept Rollcall from reading them. Such a plan is not run.
+QStringList unreadNodes(const ProcedurePlan &plan, const HostAnswers &answers);
 
 } // namespace rollcall

@@ -70,6 +70,7 @@ protected:
                              m_outcomes[command.name] = outcome;
                          });
         QObject::connect(m_collection.get(), &HostCollection::finished, m_collection.get(), [this] { ++m_finished; });
+        m_collection->usePassword(m_password);
         m_collection->start();
         EXPECT_TRUE(m_outcomes.empty());
     }
@@ -105,6 +106,7 @@ protected:
     SshServer m_sshd;
     FakeClock m_clock; // no time passes by itself
     SshAccess::Options m_options;
+    QString m_password;
     HostMachine m_machine;
     QString m_notAgreed;
     bool m_isAgreed = true;
@@ -195,6 +197,30 @@ TEST_F(SshAccessTest, SaysWhatAPersonHasToRunIfSudoWantsAPassword)
     EXPECT_THAT(m_outcomes[u"journal"_s].byHand.toStdString(), testing::StartsWith("sudo journalctl -u mattermost "));
     EXPECT_EQ(m_outcomes[u"load"_s].status, Status::Ok);
     EXPECT_FALSE(QFile::exists(m_sshd.path(u"asked"_s)));
+}
+
+TEST_F(SshAccessTest, GivesSudoItsPasswordThroughAPipe)
+{
+    m_password = u"-it's a $ecret"_s;
+    m_sshd.write(u"password"_s, m_password.toUtf8() + '\n');
+    writeTool(u"journalctl"_s, "[ \"$BY_ROOT\" ] && echo 'the journal'");
+    writeTool(u"sudo"_s, "cd " + m_sshd.path({}).toUtf8() +
+                             "\n[ \"$1\" != -S ] || { cmp -s - password && echo $PPID >unlocked; exit; }"
+                             "\n[ \"$(cat unlocked)\" = $PPID ] && shift && BY_ROOT=1 exec \"$@\"");
+    collect({u"journal"_s});
+    EXPECT_EQ(m_outputs[u"journal"_s], "the journal\n");
+}
+
+TEST_F(SshAccessTest, TriesAWrongPasswordOnce)
+{
+    m_password = u"wrong"_s;
+    writeTool(u"journalctl"_s, "exit 1");
+    writeTool(u"sudo"_s, "[ \"$1\" = -n ] || cat >>" + m_sshd.path(u"tried"_s).toUtf8() +
+                             "\necho 'sudo: a password is required' >&2; exit 1");
+    collect({u"journal"_s, u"recent-journal"_s});
+    EXPECT_EQ(m_outcomes[u"journal"_s].status, Status::Refused);
+    EXPECT_EQ(m_outcomes[u"recent-journal"_s].status, Status::Refused);
+    EXPECT_EQ(m_sshd.read(u"tried"_s), "wrong\n");
 }
 
 TEST_F(SshAccessTest, UsesSudoWhereItNeedsNoPassword)

@@ -203,8 +203,10 @@ class Scenes:
         self.assertEqual(self.end(refused), 2)
         self.assertFalse(self.journal.exists())
 
-        self.site.hosts['node2'].run('sed -i s/NOPASSWD:/PASSWD:/ /etc/sudoers')
-        guide = self.run_it('restart', '--soak', '1s', '--journal', self.journal)
+        guide = Guide(self.site, 'restart', '--run', '--soak', '1s', '--journal', self.journal)
+        guide.see(QUESTION)
+        self.site.hosts['node2'].run('sed -i s/NOPASSWD:/PASSWD:/ /etc/sudoers')  # after it was read
+        guide.type('chat')
         guide.see('sudo on node2 needs a password')
         wait_for(lambda: self.alerts, 'the alert')
         self.assertEqual(self.events('run'), [])
@@ -219,15 +221,21 @@ class Scenes:
         password = "it's a $ecret word"
         for name in ('node1', 'node2'):
             self.site.hosts[name].run(f"""sed -i s/NOPASSWD:/PASSWD:/ /etc/sudoers
-                echo {shlex.quote('deploy:' + password)} | chpasswd""")
+                echo {shlex.quote('deploy:' + password)} | chpasswd
+                chmod o-rwx /opt/mattermost""")  # so that only root can read the installation
+        piped = Guide(self.site, 'restart', '--run', '--journal', self.journal)
+        piped.type(password)
+        piped.see('nothing was run: Rollcall has not read node1, node2(?s:.*)--host-output')
+        self.assertEqual((self.end(piped), self.journal.exists()), (2, False))
+
         node = self.site.hosts['node1']
         node.hold()
         keyboard, terminal = pty.openpty()
         self.site.callback(os.close, keyboard)
         self.site.callback(os.close, terminal)
         guide = Guide(self.site, 'restart', '--run', '--soak', '1s', '--journal', self.journal, stdin=terminal)
-        for prompt, answer in ((QUESTION, 'chat'), ('needs a password for deploy(?s:.*)Type the password', 'wrong'),
-                               ('incorrect password(?s:.*)Type the password', password)):
+        for prompt, answer in (('needs a password for deploy(?s:.*)Type the password', 'wrong'),
+                               ('did not accept the password(?s:.*)Type the password', password), (QUESTION, 'chat')):
             guide.see(prompt)
             os.write(keyboard, f'{answer}\n'.encode())
         wait_for(node.is_busy, 'the stop')
@@ -235,6 +243,7 @@ class Scenes:
         node.let_go()
         self.assertEqual(self.end(guide), 0, guide.text[-3000:])
         self.assertEqual(guide.text.count('Type the password'), 2)
+        self.assertNotRegex(guide.text, 'sudo wants a password|does not work without a password')
         self.assertEqual((self.locked(), self.alerts), (set(), []))
         echoed = os.read(keyboard, 4096).decode() if select.select([keyboard], [], [], 0)[0] else ''
         self.assertNotIn('ecret word', echoed + guide.text + self.journal.read_text())

@@ -33,22 +33,24 @@ protected:
         }
         m_state.file = file;
     }
-    void fetch()
+    void fetch(const QHash<QString, QString> &passwords = {})
     {
         HostFetch fetch(m_access, m_state, m_answers);
         int finished = 0;
         QObject::connect(&fetch, &HostFetch::finished, &fetch, [&finished] { ++finished; });
-        fetch.start();
+        fetch.start(passwords);
         EXPECT_EQ(finished, 0);
         QCoreApplication::processEvents();
         EXPECT_EQ(finished, 1);
         m_problems = fetch.problems();
+        m_needPassword = fetch.needPassword();
     }
 
     ClusterState m_state;
     FakeAccess m_access;
     HostAnswers m_answers;
     QStringList m_problems;
+    QStringList m_needPassword;
 };
 
 } // namespace
@@ -96,6 +98,23 @@ TEST_F(HostFetchTest, NamesTheCommandsThatAPersonHasToRun)
     };
     fetch();
     EXPECT_EQ(m_problems, QStringList{u"app1: sudo wants a password there; to run by hand: sudo ls"_s});
+}
+
+TEST_F(HostFetchTest, ReadsEachHostWithThePasswordOfItsLogin)
+{
+    m_access.say = [](FakeCollection &host, const HostCommand &command) {
+        const bool isRefused = command.name == u"installed-places" && host.password != u"right";
+        if (command.name == u"clock")
+            Q_EMIT host.output(command, "NTPSynchronized=no\n");
+        Q_EMIT host.ended(command, {.status = isRefused ? Status::Refused : Status::Ok});
+    };
+    fetch();
+    EXPECT_EQ(m_needPassword, (QStringList{u"mm@app1"_s, u"mm@app2"_s}));
+    m_answers = {};
+    fetch({{u"mm@app1"_s, u"right"_s}, {u"mm@app2"_s, u"wrong"_s}});
+    EXPECT_EQ(m_needPassword, QStringList{u"mm@app2"_s});
+    EXPECT_FALSE(m_answers.host(u"app1"_s)->installation.isSudoRefused);
+    EXPECT_TRUE(m_answers.host(u"app2"_s)->installation.isSudoRefused);
 }
 
 TEST_F(HostFetchTest, EndsWithoutAnyHost)

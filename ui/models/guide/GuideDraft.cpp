@@ -7,6 +7,7 @@
 #include "cluster/Roles.h"
 #include "guide/plan/PluginSearch.h"
 #include "guide/run/KeptFetch.h"
+#include "guide/run/LoginCheck.h"
 #include "health/model/SiteShape.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/Words.h"
@@ -63,6 +64,7 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state, std:
         m_fetch.reset();
         m_isFetching = false;
         m_keptFetch.reset();
+        m_passwords.clear();
         m_pasted.clear();
         m_affirmed.clear();
         m_prepared.reset();
@@ -458,10 +460,13 @@ bool GuideDraft::lacksInstallation() const
 void GuideDraft::readHosts(HostAccess &hosts)
 {
     m_fetch.reset();
+    m_keptFetch.reset();
+    m_isPasswordWrong = false;
     m_fetched = {};
     m_fetch = std::make_unique<HostFetch>(hosts, *m_state, m_fetched);
     connect(m_fetch.get(), &HostFetch::finished, this, [this, &hosts] {
         m_isFetching = false;
+        forgetWrongPasswords();
         m_request.answers = m_fetched;
         for (auto it = m_pasted.cbegin(); it != m_pasted.cend(); ++it)
             it.key() == "proxy"_L1 ? m_request.answers.addProxy(*it) : m_request.answers.add(it.key(), *it);
@@ -470,7 +475,32 @@ void GuideDraft::readHosts(HostAccess &hosts)
         readKept(hosts);
     });
     m_isFetching = true;
-    m_fetch->start();
+    m_fetch->start(m_passwords);
+}
+
+QStringList GuideDraft::needPassword() const
+{
+    QStringList logins = m_fetch ? m_fetch->needPassword() : QStringList();
+    logins += m_keptFetch ? m_keptFetch->needPassword() : QStringList();
+    logins.removeDuplicates();
+    return logins;
+}
+
+void GuideDraft::setPassword(const QString &password)
+{
+    for (const QString &login : needPassword())
+        m_passwords.insert(login, password);
+}
+
+void GuideDraft::forgetWrongPasswords()
+{
+    for (const QString &login : needPassword())
+        m_isPasswordWrong |= m_passwords.remove(login);
+}
+
+bool GuideDraft::runsOnUnreadHost() const
+{
+    return steps() && !unreadNodes(*steps(), m_request.answers).isEmpty();
 }
 
 void GuideDraft::setDone(const QString &note, bool isDone)

@@ -7,6 +7,7 @@
 #include "guide/plan/PlanOutline.h"
 #include "guide/plan/Preparation.h"
 #include "guide/procedure/Procedure.h"
+#include "guide/rollout/StepRunner.h"
 #include "health/model/ClusterState.h"
 #include "ui/models/guide/GuideSheet.h"
 
@@ -113,6 +114,17 @@ public:
     /// Gets what the checks need from the hosts to which ssh was agreed. `hosts` must outlive this object.
     void readHosts(HostAccess &hosts);
     QStringList hostProblems() const { return m_fetch ? m_fetch->problems() : QStringList(); }
+    /// The logins whose sudo wanted a password at the last reading, and got none or a wrong one.
+    QStringList needPassword() const;
+    /// For those logins, from the next reading on.
+    void setPassword(const QString &password);
+    /// A run takes them over.
+    const SudoPasswords &passwords() const { return m_passwords; }
+    void forgetPasswords() { m_passwords.clear(); }
+    /// Whether sudo has refused a password at the last reading.
+    bool isPasswordWrong() const { return m_isPasswordWrong; }
+    /// Whether the steps would run on a host that sudo kept Rollcall from reading.
+    bool runsOnUnreadHost() const;
     /// Whether the user has ticked a task as done, by the id of its note.
     bool isDone(const QString &note) const { return m_done.contains(note); }
     void setDone(const QString &note, bool isDone);
@@ -151,6 +163,7 @@ private:
     QString whyNoCleanUp() const;
     QString addKept(const QString &host, const QString &text);
     void findUnfinished();
+    void forgetWrongPasswords();
 
     ClusterKey m_cluster;
     ClusterStatePtr m_state;
@@ -174,6 +187,8 @@ private:
     HostAnswers m_fetched;           ///< filled by m_fetch
     std::unique_ptr<HostFetch> m_fetch;
     bool m_isFetching = false;
+    SudoPasswords m_passwords;
+    bool m_isPasswordWrong = false;
     std::unique_ptr<KeptFetch> m_keptFetch;
 };
 

@@ -39,9 +39,10 @@ void GuideDraft::readKept(HostAccess &hosts)
         return;
     findUnfinished();
     const auto list = std::make_shared<KeptList>(m_request.kept ? *m_request.kept : KeptList());
-    m_keptFetch =
-        std::make_unique<KeptFetch>(hosts, KeptFetch::requestsFor(*m_prepared->cleanUp, *m_state->file), *list);
+    m_keptFetch = std::make_unique<KeptFetch>(hosts, KeptFetch::requestsFor(*m_prepared->cleanUp, *m_state->file),
+                                              *list, m_passwords);
     connect(m_keptFetch.get(), &KeptFetch::finished, this, [this, list] {
+        forgetWrongPasswords();
         m_request.kept = list;
         revise();
         choose({}, false);

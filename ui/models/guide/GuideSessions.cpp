@@ -136,12 +136,12 @@ const GuideSessions::Interrupted *GuideSessions::interrupted(ClusterKey cluster)
     return found == m_interrupted.end() ? nullptr : &*found;
 }
 
-Result<void> GuideSessions::start(ClusterKey cluster, ProcedurePlan plan, Milliseconds soak)
+Result<void> GuideSessions::start(ClusterKey cluster, ProcedurePlan plan, Milliseconds soak, SudoPasswords passwords)
 {
     const Result<QString> path = journals::newPath(m_places.journals, m_clock.utc(), plan.procedure);
     if (!path)
         return Error{path.error().code, tr("The folder %1 cannot be created.").arg(m_places.journals)};
-    return open(cluster, {.plan = std::move(plan), .journal = path.value(), .soak = soak});
+    return open(cluster, {.plan = std::move(plan), .journal = path.value(), .soak = soak}, std::move(passwords));
 }
 
 Result<void> GuideSessions::resume(ClusterKey cluster, const QString &journal)
@@ -179,7 +179,7 @@ RolloutSession::Cluster GuideSessions::accessTo(ClusterKey cluster)
     return access;
 }
 
-Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options options)
+Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options options, SudoPasswords passwords)
 {
     const QString journal = options.journal;
     options.workFolder = m_places.work;
@@ -188,7 +188,9 @@ Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options opt
     options.language = words::wording().language();
     if (const QString path = m_clusters.path(cluster); options.isRehearsal || !path.isEmpty())
         options.clusterFile = options.isRehearsal ? u"--demo"_s : path;
-    Result<std::unique_ptr<GuideController>> opened = GuideController::open(accessTo(cluster), m_clock, options);
+    RolloutSession::Cluster access = accessTo(cluster);
+    *access.passwords = std::move(passwords);
+    Result<std::unique_ptr<GuideController>> opened = GuideController::open(std::move(access), m_clock, options);
     if (!opened)
         return opened.error();
     forget(journal);

@@ -62,7 +62,7 @@ public:
     bool isSearched() const { return m_isSearched; }
 
     /// Errors can be shown to the user: see Rollout.
-    Result<void> start(ClusterKey cluster, ProcedurePlan plan, Milliseconds soak);
+    Result<void> start(ClusterKey cluster, ProcedurePlan plan, Milliseconds soak, SudoPasswords passwords = {});
     /// Continues the interrupted procedure, or one from a journal that a colleague has passed on.
     Result<void> resume(ClusterKey cluster, const QString &journal);
     /// No longer offers this journal, now or after a restart. The file is kept under another name.
@@ -108,7 +108,7 @@ Q_SIGNALS:
 
 private:
     void search(std::function<void()> done = {});
-    Result<void> open(ClusterKey cluster, RolloutSession::Options options);
+    Result<void> open(ClusterKey cluster, RolloutSession::Options options, SudoPasswords passwords = {});
     RolloutSession::Cluster accessTo(ClusterKey cluster);
     /// Takes the cluster's session away, but lets it finish removing its locks.
     void retire(ClusterKey cluster);
