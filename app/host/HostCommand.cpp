@@ -416,6 +416,11 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine)
                      Operations::ofService(machine.install).reading.value(u"process"_s)));
         if (machine.install.kind != InstallSettings::Kind::Docker)
             list.add(u"owner"_s, u"the owner of the data folder"_s, uR"({sudo}stat -L -c "%U %A" {data})"_s);
+        QString hold = uR"(echo Holds=$(ls /var/lib/rollcall/holds 2>/dev/null); )"
+                       uR"(grep -sE "^(owner|procedure|step|time)=" /var/lib/rollcall/lock; )"_s;
+        if (machine.install.kind != InstallSettings::Kind::Docker)
+            hold += u"systemctl show {service} -p DropInPaths; "_s;
+        list.add(u"hold"_s, u"whether a procedure keeps the server stopped, and whose it is"_s, hold + u"true"_s);
     }
     std::vector<HostCommand> commands = list.take();
     // Agreeing to these for a bundle did not allow them to run by themselves.

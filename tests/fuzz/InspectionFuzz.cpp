@@ -9,8 +9,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
     using namespace rollcall;
     const QByteArray output(reinterpret_cast<const char *>(data), qsizetype(size));
     const HostMachine machine{.product = QStringLiteral("mattermost"), .ports = {8065}};
-    for (const char *command : {"unit", "listener", "disks", "memory-kills", "variables", "mounts", "owner", "details",
-                                "journal", "services", "files", "age"}) {
+    for (const char *command : {"unit", "hold", "listener", "disks", "memory-kills", "variables", "mounts", "owner",
+                                "details", "journal", "services", "files", "age"}) {
         const QJsonObject read = readInspection(QString::fromLatin1(command), QString::fromUtf8(output), machine);
         fuzz::require(!read.contains(u"pid") || read[u"pid"].toString().toInt() > 0);
     }

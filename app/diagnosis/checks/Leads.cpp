@@ -27,6 +27,8 @@ QStringList Leads::commandsFor(const TargetState &node) const
             names << u"files"_s;
         else if (!isContainer && hasSettings)
             names << u"sockets"_s;
+        if (hasSettings)
+            names << u"hold"_s;
         const ProductProfile &profile = profileOf(node.settings.product);
         if (!isContainer)
             names << u"journal"_s;

@@ -258,6 +258,24 @@ QJsonObject projectsIn(const QString &output, const InstallSettings &install)
     return result;
 }
 
+/// Who holds the server's stop; nothing if nobody does. A person who follows a procedure by hand takes no lock.
+QJsonObject holdIn(const QString &output, const InstallSettings &install)
+{
+    const QMap<QString, QString> values = propertiesIn(output);
+    const QStringList holds = values[u"Holds"_s].split(u' ');
+    // All sites of a host share the folder, so systemd says whose unit is meant.
+    const bool isHeld = install.kind == InstallSettings::Kind::Docker
+                            ? holds.contains(u"logins")
+                            : holds.contains(u"unit") && (!values.contains(u"DropInPaths"_s) ||
+                                                          values[u"DropInPaths"_s].contains(u"/rollcall-hold.conf"));
+    if (!isHeld)
+        return {};
+    QJsonObject result{{u"held"_s, true}};
+    for (const QString &key : {u"owner"_s, u"procedure"_s, u"step"_s, u"time"_s})
+        result.insert(key, values[key]);
+    return result;
+}
+
 QJsonObject variablesIn(const QString &output)
 {
     static const QRegularExpression name(uR"(\b([A-Z0-9_]{1,120})=)"_s);
@@ -295,6 +313,8 @@ QJsonObject readInspection(const QString &command, const QString &output, const 
         return diskIn(output);
     if (command == u"memory-kills")
         return memoryKillIn(output);
+    if (command == u"hold")
+        return holdIn(output, machine.install);
     if (command == u"variables")
         return variablesIn(output);
     // Of several mounts on one folder, the last one counts. Its options may hold a login.

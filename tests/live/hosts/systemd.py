@@ -201,6 +201,12 @@ class Scenes:
         self.host.run('cp /srv/unit /lib/systemd/system/mattermost.service; systemctl daemon-reload')
         refusal = self.host.run('! systemctl start mattermost; systemctl status mattermost || true')
         self.assertIn('first run: sudo sh /var/lib/rollcall/release', refusal)
+        self.assertEqual(self.diagnose('a Rollcall procedure keeps it from starting', 'by hand'),
+                         ['sudo sh /var/lib/rollcall/release'])
+        self.host.run(r'printf "owner=ann\nprocedure=restore\nstep=Switch\ntime=noon\n" >/var/lib/rollcall/lock')
+        self.diagnose('a Rollcall procedure keeps it from starting', 'held by ann for the procedure restore')
+        self.assertIn('Held by ann, for restore, at the step: Switch, since noon',
+                      self.host.run('! systemctl start mattermost; systemctl status -l mattermost || true'))
         self.assert_mended_by('sudo sh /var/lib/rollcall/release', 'sudo systemctl start mattermost')
 
     def test_a_stop_and_a_start_that_hang(self):

@@ -100,6 +100,34 @@ TEST_F(ServiceStates, OfSystemd)
     }
 }
 
+TEST_F(ServiceStates, AHeldStopNamesItsOwnerAndTheWaysOn)
+{
+    const QString lock = u"owner=ann@laptop\nprocedure=restore\nstep=Switch\ntime=2027-01-09 21:04:00 UTC\n"_s;
+    const QString dropIn = u"DropInPaths=/etc/systemd/system/mattermost.service.d/rollcall-hold.conf\n"_s;
+    const auto isHeld = AllOf(ContainsRegex("^app1 is down: a Rollcall procedure keeps it from starting"),
+                              ContainsRegex("#1.*resume it or roll it back.*#2.*mix old and new.*rollcall/release"),
+                              Not(ContainsRegex("systemctl start| up -d|#3")));
+    for (const QString &unit : {u"stopped-after-oom"_s, u"start-limit-hit"_s, u"crash-loop"_s}) {
+        useUnit(unit);
+        outputs["hold"] = u"Holds=apt unit\n"_s + lock + dropIn;
+        EXPECT_THAT(story(), AllOf(isHeld, ContainsRegex("ann@laptop .* restore, .*Switch.* 2027-01-09 21:04")));
+    }
+    useUnit(u"stopped-after-oom"_s);
+    outputs["hold"] = u"Holds=unit\n"_s + dropIn;
+    EXPECT_THAT(story(), AllOf(isHeld, ContainsRegex("by hand")));
+    outputs["hold"] = u"Holds=apt\n"_s + lock + u"DropInPaths=\n"_s;
+    EXPECT_THAT(story(), ContainsRegex("^app1 is down: the server was stopped"));
+    outputs["hold"] = u"Holds=unit\n"_s + lock + u"DropInPaths=\n"_s;
+    EXPECT_THAT(story(), ContainsRegex("^app1 is down: the server was stopped")) << "another site's hold";
+
+    bench.file.install.emplace().kind = InstallSettings::Kind::Docker;
+    bench.file.install->composeFiles = {u"/c.yml"_s};
+    useContainer(u"stopped"_s);
+    outputs["journal"].clear();
+    outputs["hold"] = u"Holds=logins\n"_s + lock;
+    EXPECT_THAT(story(), AllOf(isHeld, ContainsRegex("ann@laptop")));
+}
+
 TEST_F(ServiceStates, AJournalThatWasNotReadIsNotChecked)
 {
     bench.file.nodes[0].ssh = u"deploy@app1"_s;

@@ -8,6 +8,8 @@ units='{unitFolder}'
 set -eu
 . ./hold.sh
 hold=$units/${service%.service}.service.d/rollcall-hold.conf
+# The lock is read at each refusal, so that it names the latest step.
+who='s/^owner=/Held by /p;s/^procedure=/ for /p;s/^step=/ at the step: /p;s/^time=/ since /p'
 note_release() {
   is_on_release unit || on_release unit <<END
 rm -f '$units'/*.service.d/rollcall-hold.conf
@@ -22,6 +24,7 @@ if [ ! -e "$hold" ]; then
 Restart=no
 ExecStartPre=
 ExecStartPre=/bin/sh -c 'echo "Rollcall is changing this site, and a start now could lose data."'
+ExecStartPre=-/bin/sh -c 'test ! -e $state/lock || sed -n "$who" $state/lock | paste -sd ,'
 ExecStartPre=/bin/sh -c 'echo "To start it anyway, first run: sudo sh $state/release"; exit 1'
 END
   mv "$hold.new" "$hold"
