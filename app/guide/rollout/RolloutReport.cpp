@@ -311,7 +311,7 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
                 ++step;
             account[u"step"] = step->title.english();
             account[u"cause"] = soak::reasonOf(hold).english();
-        } else if (const std::optional<StepAdvice> failure = failureOf(step->nodes, cluster)) {
+        } else if (const std::optional<StepAdvice> failure = failureOf(step->nodes, open, cluster)) {
             account[u"cause"] = failure->headline.values[u"cause"];
         } else if (!state.runs.empty() && state.runs.back().step == step->id && !state.runs.back().hasSucceeded()) {
             account[u"cause"] = outcomeText(state.runs.back()).english();

@@ -18,7 +18,9 @@
 #include "health/wording/CauseWording.h"
 #include "health/wording/SafeCommands.h"
 
+#include <QRegularExpression>
 #include <algorithm>
+#include <ranges>
 
 namespace rollcall {
 
@@ -218,10 +220,58 @@ std::vector<Step> remedyFor(const Finding &down, const ClusterState &cluster, co
     return steps;
 }
 
+/// When the current step last started this node, or began if a person does that. Invalid if it does not start it.
+QDateTime startOf(const QString &node, const RolloutState &state)
+{
+    // Not in a comment, and not after a pipe, which names other containers.
+    static const QRegularExpression Start(
+        uR"(^[^#|\n]*\b(systemctl|docker|gitlab-ctl) ([^#\n]* )?(start|restart|up|--now)\b)"_s,
+        QRegularExpression::MultilineOption);
+    const ProcedureStep *step = state.current();
+    const auto starts = [&node](const ProcedureCommand &each) { return each.host == node && each.run.contains(Start); };
+    if (!step || std::ranges::none_of(step->commands, starts))
+        return {};
+    for (const CommandRun &run : state.runs | std::views::reverse) {
+        if (run.step == step->id && run.command < step->commands.size() && starts(step->commands[run.command]))
+            return run.startedAt;
+    }
+    return state.times[state.step].begunAt;
+}
+
+/// Without what was logged or read before the current step started each of these nodes.
+ClusterState sinceTheStart(ClusterState cluster, const QStringList &nodes, const RolloutState &state)
+{
+    for (TargetStatePtr &target : cluster.targets) {
+        const QString name = target->settings.name;
+        const QDateTime start = nodes.contains(name) ? startOf(name, state) : QDateTime();
+        if (!start.isValid())
+            continue;
+        const QJsonValue readAt = target->facts.host.orEmpty().answers[u"unit"][u"readAt"];
+        const bool isHostOutdated = readAt.isDouble() && readAt.toInteger() < start.toMSecsSinceEpoch();
+        for (Finding &finding : cluster.findings) {
+            const std::optional<Finding> logged = loggedCause(*cluster.file, *finding.evidence);
+            // A journal has whole seconds.
+            if (logged && logged->targets.front() == target->id && logged->since.isValid() &&
+                logged->since.toSecsSinceEpoch() < start.toSecsSinceEpoch())
+                finding.evidence.edit().log = {};
+            if (isHostOutdated && finding.evidence->host.cause && finding.targets.front() == target->id)
+                finding.evidence.edit().host.cause = {};
+        }
+        if (isHostOutdated) {
+            auto unread = std::make_shared<TargetState>(*target);
+            unread->facts.host = Boxed<HostFact>();
+            target = std::move(unread);
+        }
+    }
+    return cluster;
+}
+
 } // namespace
 
-std::optional<StepAdvice> failureOf(const QStringList &nodes, const ClusterState &cluster, const Wording &wording)
+std::optional<StepAdvice> failureOf(const QStringList &nodes, const RolloutState &state, const ClusterState &seen,
+                                    const Wording &wording)
 {
+    const ClusterState cluster = sinceTheStart(seen, nodes, state);
     for (const Finding &finding : cluster.findings) {
         const std::optional<Finding> logged = loggedCause(*cluster.file, *finding.evidence);
         if ((!logged && !finding.evidence->host.cause) ||
@@ -419,7 +469,7 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
         return advice;
     }
     advice.details.push_back(awaited->result.evidence);
-    if (const auto failure = failureOf(awaited->gate.nodes, *rollout.cluster(), wording);
+    if (const auto failure = failureOf(awaited->gate.nodes, state, *rollout.cluster(), wording);
         failure && endsWithGate(*step, GateKind::Healthy)) {
         advice.details.push_back(failure->headline);
         std::ranges::copy(failure->details, std::back_inserter(advice.details));

@@ -25,7 +25,9 @@ std::optional<StepAdvice> outageOf(const Rollout &rollout);
 /// Set if the current step takes much longer than it should and is not waiting for an answer.
 std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, const Wording &wording = {});
 /// Why one of these nodes is not up, by its log or host, as the headline; then the remedy. Nothing if it is not known.
-std::optional<StepAdvice> failureOf(const QStringList &nodes, const ClusterState &cluster, const Wording &wording = {});
+/// What was logged or read before the current step started the node does not count.
+std::optional<StepAdvice> failureOf(const QStringList &nodes, const RolloutState &state, const ClusterState &seen,
+                                    const Wording &wording = {});
 /// How long the current step has taken, and how long the first node took for it.
 GuideText elapsedText(const RolloutState &state, const QDateTime &utc);
 

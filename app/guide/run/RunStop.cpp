@@ -59,7 +59,7 @@ std::optional<RunStop> failedStart(const Rollout &rollout, bool isOverdue, const
     const QStringList silent = silentNodes(rollout);
     if (silent.isEmpty())
         return std::nullopt;
-    const std::optional<StepAdvice> failure = failureOf(silent, *rollout.cluster(), wording);
+    const std::optional<StepAdvice> failure = failureOf(silent, state, *rollout.cluster(), wording);
     if (failure && failure->headline.text != u"{cause}")
         return RunStop{StopKind::NoStart, *failure, silent};
     if (!isOverdue)

@@ -83,9 +83,10 @@ std::vector<WatchReader::Request> MachineReader::wanted(const ClusterState &stat
             suspect.repeats = 0;
         if (isOutdated)
             m_runner.tell(name, HostFact());
-        // A start or a stop may end at any moment.
+        // A start, a stop or a hold may end at any moment.
         const bool isChanging =
-            suspect.found && suspect.found->answers.value(u"unit")[u"state"].toString().endsWith(u"activating");
+            suspect.found && (suspect.found->answers.value(u"unit")[u"state"].toString().endsWith(u"activating") ||
+                              suspect.found->answers.contains(u"hold"));
         const std::chrono::seconds pause((isChanging ? 15 : 60) << std::clamp(suspect.repeats - 1, 0, 3));
         requests.push_back({.target = name, .pause = pause, .isOutdated = isOutdated});
     }
@@ -127,7 +128,9 @@ void MachineReader::askHost(Suspect &suspect, Visit &visit)
                   const QString output = QString::fromUtf8(bytes.left(MostOutput));
                   // What did not run to its end may lack the line that matters.
                   const bool isUsable = outcome.exitStatus || name.endsWith(u"disks");
-                  const QJsonObject read = isUsable ? readInspection(name, output, machine) : QJsonObject();
+                  QJsonObject read = isUsable ? readInspection(name, output, machine) : QJsonObject();
+                  if (name == u"unit" && !read.isEmpty()) // a guide must know whether this predates its start
+                      read.insert(u"readAt"_s, m_clock.utc().toMSecsSinceEpoch());
                   if (showsNoContainer(output, outcome.reason))
                       found.answers.insert(u"unit"_s, QJsonObject{{u"load"_s, u"not-found"_s}});
                   else if (!read.isEmpty())

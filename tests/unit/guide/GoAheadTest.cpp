@@ -3,12 +3,14 @@
 #include "guide/run/GoAhead.h"
 
 #include "RolloutBench.h"
+#include "audit/HostAnswers.h"
 #include "cluster/RuleSettings.h"
 #include "guide/rollout/PastProcedures.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/RunProofs.h"
 #include "guide/rollout/Standing.h"
+#include "guide/rollout/StepAdvice.h"
 #include "guide/run/RunListing.h"
 #include "health/model/EvidenceJson.h"
 
@@ -328,6 +330,49 @@ TEST_F(GoAheadTest, AHoldLeavesTheNodeInIfNoOtherCanServe)
         bench.cluster.node(name).isRunning = false;
     pass(20);
     EXPECT_THAT(ran, IsEmpty());
+}
+
+TEST_F(GoAheadAlone, AFailureFromBeforeTheStartIsNotThatOfTheStart)
+{
+    start(u"restart"_s);
+    useless = u"app1.start-again"_s;
+    go();
+    ASSERT_EQ(step(), useless);
+    const QDateTime started = state().runs.back().startedAt;
+    const ClusterState down = *bench.cluster.last;
+    const auto isDown = [](const Finding &each) { return each.code == Code::NodeUnreachable; };
+    ASSERT_TRUE(std::ranges::any_of(down.findings, isDown));
+
+    const auto stopsIfLoggedAt = [&](const QDateTime &at) {
+        auto seen = std::make_shared<ClusterState>(down);
+        LoggedFinding logged{.code = Code::LogStartFailed, .node = u"app1"_s, .role = LoggedFinding::Role::End};
+        logged.evidence.edit().at = at;
+        std::ranges::find_if(seen->findings, isDown)->evidence.edit().log = logged;
+        bench.show(seen);
+        return overdueOf(*bench.rollout, scope, 15s, {}, Wording()).has_value();
+    };
+    EXPECT_FALSE(stopsIfLoggedAt(started.addSecs(-30)));
+    EXPECT_TRUE(stopsIfLoggedAt(started));
+
+    const auto failsIfReadAt = [&](const QDateTime &at) {
+        ClusterState seen = down;
+        auto node = std::make_shared<TargetState>(*seen.targets.front());
+        const QJsonObject unit{{u"state"_s, u"inactive"_s}, {u"readAt"_s, at.toMSecsSinceEpoch()}};
+        node->facts.host = HostFact{HostFact::Status::Read, {{u"unit"_s, unit}}};
+        seen.targets.front() = node;
+        std::ranges::find_if(seen.findings, isDown)->evidence.edit().host.cause = u"held"_s;
+        return failureOf({u"app1"_s}, state(), seen).has_value();
+    };
+    EXPECT_FALSE(failsIfReadAt(started.addSecs(-30)));
+    EXPECT_TRUE(failsIfReadAt(started.addSecs(5)));
+}
+
+TEST_F(GoAheadTest, AHostWhereSudoRefusedIsUnread)
+{
+    HostAnswers answers;
+    answers.add(u"app1"_s, u"NTPSynchronized=yes\n"_s);
+    answers.add(u"app2"_s, u"NTPSynchronized=yes\nSite.sudo=refused\n"_s);
+    EXPECT_EQ(unreadNodes(bench.plan(u"restart"_s), answers), QStringList{u"app2"_s});
 }
 
 TEST_F(GoAheadAlone, AServerThatDoesNotStartIsCriticalAndCanBeTriedAgain)
