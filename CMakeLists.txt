@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 4.4)
-project(rollcall VERSION 0.7.0 LANGUAGES CXX)
+project(rollcall VERSION 0.8.0 LANGUAGES CXX)
 # The compiler of the sanitizers, the fuzzer and the lint is clang, with the standard library of this GCC.
 include(CheckSourceCompiles)
 check_source_compiles(CXX [[

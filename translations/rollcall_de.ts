@@ -11143,10 +11143,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <translation>Gleiche Konfiguration</translation>
     </message>
     <message>
-        <source>New configuration in use</source>
-        <translation>Neue Konfiguration geladen</translation>
-    </message>
-    <message>
         <source>Database migrated</source>
         <translation>Datenbank migriert</translation>
     </message>
@@ -11443,10 +11439,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
     <message>
         <source>The other nodes with the same role keep serving.</source>
         <translation>Die anderen Knoten mit derselben Rolle bedienen weiter.</translation>
-    </message>
-    <message>
-        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema.</source>
-        <translation>Das Paket startet den Server gleich nach der Installation. Ab dann kann die Datenbank das neue Schema haben.</translation>
     </message>
     <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
@@ -12960,10 +12952,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>No output if no variable overrides them.</source>
         <translation>Keine Ausgabe, wenn keine Variable sie überschreibt.</translation>
-    </message>
-    <message>
-        <source>Put the old .env back on {nodes}. Undo changes to a Compose file by hand first.</source>
-        <translation>Stellen Sie auf {nodes} die alte .env wieder her. Machen Sie Änderungen an einer Compose-Datei vorher von Hand rückgängig.</translation>
     </message>
     <message>
         <source>Restore synchronous replication</source>
@@ -18634,18 +18622,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Die Installation auf {node} entspricht nicht der Clusterdatei.</translation>
     </message>
     <message>
-        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
-        <translation>Rollcall hat die Installation auf {nodes} nicht gelesen; dazu braucht es ssh oder eine eingefügte Ausgabe. Die Schritte folgen der Clusterdatei und prüfen deren Angaben, bevor etwas gestoppt wird.</translation>
-    </message>
-    <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
-        <translation>Der Platz für den Dump reicht vielleicht nicht: Die Datenbank hat {need} MB, in /var/backups auf {node} sind {free} MB frei.</translation>
-    </message>
-    <message>
-        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
-        <translation>Der Platz für die neue Version reicht vielleicht nicht: Die laufende hat {need} MB, in {path} auf {node} sind {free} MB frei.</translation>
-    </message>
-    <message>
         <source>Correct its key install in the cluster file.</source>
         <translation>Korrigieren Sie seinen Schlüssel install in der Clusterdatei.</translation>
     </message>
@@ -18750,10 +18726,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
         <translation>Protokollieren die Server wieder auf dem Level {logLevel}?</translation>
     </message>
     <message>
-        <source>Set the old values again. They are in config-before.txt.</source>
-        <translation>Setzen Sie wieder die alten Werte. Sie stehen in config-before.txt.</translation>
-    </message>
-    <message>
         <source>These settings change: {keys}.</source>
         <translation>Diese Einstellungen ändern sich: {keys}.</translation>
     </message>
@@ -18776,10 +18748,6 @@ Dieselbe Nummer unter blocked_by in vielen Zeilen: diese Sitzung hält die Sperr
     <message>
         <source>Restart Mattermost.</source>
         <translation>Starten Sie Mattermost neu.</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>Setzen Sie die alten Werte wieder. Sie stehen in config-before.txt. Einstellungen, die nur beim Start gelesen werden, brauchen außerdem einen Neustart jedes Servers, der seitdem gestartet ist.</translation>
     </message>
     <message>
         <source>A rollback needs the old values.</source>
@@ -20670,10 +20638,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Prüfen, ob die Site die wiederhergestellten Daten nutzt</translation>
     </message>
     <message>
-        <source>Check that this is a single server, with room for a copy.</source>
-        <translation>Prüfen, ob dies ein Einzelserver mit Platz für eine Kopie ist.</translation>
-    </message>
-    <message>
         <source>Check the folders, and that there is room.</source>
         <translation>Die Ordner und den freien Platz prüfen.</translation>
     </message>
@@ -21028,10 +20992,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>On {nodes}, {setting} is not “{value}” yet.</source>
         <translation>Auf {nodes} ist {setting} noch nicht „{value}“.</translation>
-    </message>
-    <message>
-        <source>The new values are in force on {nodes}.</source>
-        <translation>Die neuen Werte gelten auf {nodes}.</translation>
     </message>
     <message>
         <source>Set the named values in the file.</source>
@@ -21463,10 +21423,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>{problem} Beheben Sie zuerst dieses kritische Problem, sofern nicht gerade dies es behebt.</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
-        <translation>sudo auf {node} funktioniert nicht ohne Passwort. Ein Durchlauf fragt einmal danach.</translation>
-    </message>
-    <message>
         <source>Upgraded from {from} to {to}.</source>
         <translation>Von {from} auf {to} aktualisiert.</translation>
     </message>
@@ -21559,10 +21515,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ändert den Zustand des Plugins in der Konfigurationsdatei.</translation>
     </message>
     <message>
-        <source>Deletes all packages in the cache of apt.</source>
-        <translation>Löscht alle Pakete im Cache von apt.</translation>
-    </message>
-    <message>
         <source>Deletes any copy of the database that an earlier attempt has left.</source>
         <translation>Löscht eine Kopie der Datenbank, falls ein früherer Versuch eine hinterlassen hat.</translation>
     </message>
@@ -21589,10 +21541,6 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
     <message>
         <source>Goes back to the old database, and deletes the copy if it was never used.</source>
         <translation>Kehrt zur alten Datenbank zurück und löscht die Kopie, falls sie nie benutzt wurde.</translation>
-    </message>
-    <message>
-        <source>Replaces .env, and keeps the one that it replaces.</source>
-        <translation>Ersetzt .env und behält die ersetzte Datei.</translation>
     </message>
     <message>
         <source>Replaces GitLab&apos;s package.</source>
@@ -21946,6 +21894,222 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
     <message>
         <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
         <translation>Ist es aktiv, prüfen Sie, ob ein Proxy vor dem Knoten den Header Authorization entfernt.</translation>
+    </message>
+    <message>
+        <source>The wanted values are in force on {nodes}.</source>
+        <translation>Die gewünschten Werte gelten auf {nodes}.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files are not where they were before the change. The output says which.</source>
+        <translation>Dateien der Installation liegen nicht mehr dort, wo sie vor der Änderung lagen. Die Ausgabe nennt sie.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files were not checked, because nothing was noted before the change.</source>
+        <translation>Die Dateien der Installation wurden nicht geprüft, weil vor der Änderung nichts erfasst wurde.</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {sampled} sampled uploads are still there, and it could not be checked whether users deleted the rest.</source>
+        <translation>Warnung: Nur {found} von {sampled} Uploads der Stichprobe sind noch da. Ob Benutzer die übrigen gelöscht haben, ließ sich nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}). No uploads were compared.</source>
+        <translation>Die Ordner und Dateien der Installation sind an ihrem Platz ({places}). Uploads wurden nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads. The database no longer names the rest.</source>
+        <translation>Die Ordner und Dateien der Installation sind an ihrem Platz ({places}), ebenso {found} von {sampled} Uploads der Stichprobe. Die übrigen führt die Datenbank nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads.</source>
+        <translation>Die Ordner und Dateien der Installation sind an ihrem Platz ({places}), ebenso {found} von {sampled} Uploads der Stichprobe.</translation>
+    </message>
+    <message>
+        <source>Wanted configuration in use</source>
+        <translation>Gewünschte Konfiguration geladen</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch: so far {posts}, {files} and {accounts}.</source>
+        <translation>Die Benutzer verlieren, was sie seit der Umstellung geschrieben haben: bisher {posts}, {files} und {accounts}.</translation>
+    </message>
+    <message>
+        <source>The settings from before a change</source>
+        <translation>Die Einstellungen vor einer Änderung</translation>
+    </message>
+    <message>
+        <source>Without it, that change cannot be rolled back.</source>
+        <translation>Ohne sie lässt sich diese Änderung nicht zurückrollen.</translation>
+    </message>
+    <message>
+        <source>It holds uploads that are missing from the site&apos;s folder on {host}. Copy them back first.</source>
+        <translation>Darin liegen Uploads, die im Ordner der Installation auf {host} fehlen. Kopieren Sie diese zuerst zurück.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no list of this, so look at what it holds before you delete it.</source>
+        <translation>Rollcall hat dafür keine Liste. Sehen Sie sich den Inhalt an, bevor Sie ihn löschen.</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which Mattermost&apos;s package deletes when it is upgraded. Move that out of {folder}, and name its new place in the settings. For a link, name where it leads, and remove the link.</source>
+        <translation>{node} verwendet {paths}; das löscht Mattermosts Paket beim Upgrade. Verschieben Sie es aus {folder} heraus, und tragen Sie den neuen Ort in den Einstellungen ein. Tragen Sie bei einem Link sein Ziel ein, und entfernen Sie den Link.</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which the upgrade would move away with the old program. Move that out of {folder}, and name its new place in the settings.</source>
+        <translation>{node} verwendet {paths}; das würde das Upgrade mit dem alten Programm beiseiteschieben. Verschieben Sie es aus {folder} heraus, und tragen Sie den neuen Ort in den Einstellungen ein.</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s package deletes {paths} on {node}. Rollcall sets that aside, and puts it back once the package is installed.</source>
+        <translation>Mattermosts Paket löscht {paths} auf {node}. Rollcall sichert das vorher und legt es nach der Installation zurück.</translation>
+    </message>
+    <message>
+        <source>On {node}, the upgrade moves {paths} away with the old program. It is kept there, and no setting of the server names it.</source>
+        <translation>Auf {node} schiebt das Upgrade {paths} mit dem alten Programm beiseite. Es bleibt dort erhalten, und keine Einstellung des Servers verweist darauf.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL archives its WAL, and the new server would write into the same archive. Turn archive_mode off, upgrade, and then give it a new archive.</source>
+        <translation>PostgreSQL archiviert sein WAL, und der neue Server würde in dasselbe Archiv schreiben. Schalten Sie archive_mode aus, führen Sie das Upgrade durch, und richten Sie danach ein neues Archiv ein.</translation>
+    </message>
+    <message>
+        <source>Other programs are connected to {databases} on the same server. A write of theirs would fail the copy after Mattermost has stopped. Stop them first.</source>
+        <translation>Auf demselben Server sind andere Programme mit {databases} verbunden. Schreiben sie, scheitert die Kopie, wenn Mattermost schon gestoppt ist. Stoppen Sie diese zuerst.</translation>
+    </message>
+    <message>
+        <source>The service on {node} is not enabled, so it would not start after the reboot. Enable it first: sudo systemctl enable {service}</source>
+        <translation>Der Dienst auf {node} ist nicht aktiviert und würde nach dem Neustart nicht starten. Aktivieren Sie ihn zuerst: sudo systemctl enable {service}</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops. The site&apos;s uploads are not compared afterwards.</source>
+        <translation>Rollcall hat die Installation auf {nodes} nicht gelesen; dazu braucht es ssh oder eine eingefügte Ausgabe. Die Schritte folgen der Clusterdatei und prüfen deren Angaben, bevor etwas gestoppt wird. Die Uploads werden danach nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall has not read it. A run is refused.</source>
+        <translation>sudo auf {node} funktioniert nicht ohne Passwort, daher hat Rollcall den Host nicht gelesen. Ein Durchlauf wird abgelehnt.</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}. Up to 2 GB must stay free.</source>
+        <translation>Der Platz für den Dump reicht vielleicht nicht: Die Datenbank hat {need} MB, in /var/backups auf {node} sind {free} MB frei. Bis zu 2 GB müssen frei bleiben.</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}. Up to 2 GB must stay free.</source>
+        <translation>Der Platz für die neue Version reicht vielleicht nicht: Die laufende hat {need} MB, in {path} auf {node} sind {free} MB frei. Bis zu 2 GB müssen frei bleiben.</translation>
+    </message>
+    <message>
+        <source>The backup is from version {from}, which is later than this server&apos;s {to}. Upgrade the server first, or choose an earlier backup.</source>
+        <translation>Die Sicherung stammt von Version {from}, dieser Server hat erst {to}. Aktualisieren Sie zuerst den Server, oder wählen Sie eine ältere Sicherung.</translation>
+    </message>
+    <message>
+        <source>A healthy server may still have lost its old uploads.</source>
+        <translation>Auch ein gesunder Server kann seine alten Uploads verloren haben.</translation>
+    </message>
+    <message>
+        <source>Ask whoever began the procedure to finish it. If it was interrupted, resume it or roll it back with its journal, in the Guide or with rollcall guide --resume.</source>
+        <translation>Bitten Sie die Person, die den Ablauf begonnen hat, ihn abzuschließen. Wurde er unterbrochen, setzen Sie ihn mit seinem Protokoll fort oder rollen Sie ihn zurück, auf der Seite Anleitung oder mit rollcall guide --resume.</translation>
+    </message>
+    <message>
+        <source>Check that only Mattermost uses this server, and that there is room for a copy.</source>
+        <translation>Prüfen, ob nur Mattermost diesen Server verwendet und Platz für eine Kopie ist.</translation>
+    </message>
+    <message>
+        <source>Check that the old values can be set again.</source>
+        <translation>Prüfen, ob sich die alten Werte wieder setzen lassen.</translation>
+    </message>
+    <message>
+        <source>Check that the site&apos;s files are still in place on {nodes}</source>
+        <translation>Prüfen, ob die Dateien auf {nodes} noch an ihrem Platz sind</translation>
+    </message>
+    <message>
+        <source>Confirm what Rollcall has no list of</source>
+        <translation>Bestätigen, wofür Rollcall keine Liste hat</translation>
+    </message>
+    <message>
+        <source>Count what users have written since the switch</source>
+        <translation>Zählen, was Benutzer seit der Umstellung geschrieben haben</translation>
+    </message>
+    <message>
+        <source>Decide whether to go back</source>
+        <translation>Über die Rückkehr entscheiden</translation>
+    </message>
+    <message>
+        <source>Does System Console show the old values?</source>
+        <translation>Zeigt die System Console die alten Werte?</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time before the switch, including edits, deletions and passwords.</source>
+        <translation>Alles wird auf den Stand vor der Umstellung zurückgesetzt, auch Bearbeitungen, Löschungen und Passwörter.</translation>
+    </message>
+    <message>
+        <source>Go back to the time before the switch?</source>
+        <translation>Auf den Stand vor der Umstellung zurückgehen?</translation>
+    </message>
+    <message>
+        <source>Have the package at hand, and take the lock of apt.</source>
+        <translation>Das Paket bereitlegen und die Sperre von apt übernehmen.</translation>
+    </message>
+    <message>
+        <source>Have you looked at what is in {unlistedItems}, and may all of it be deleted?</source>
+        <translation>Haben Sie den Inhalt von {unlistedItems} angesehen, und darf alles davon gelöscht werden?</translation>
+    </message>
+    <message>
+        <source>If neither is possible, release the hold. A start after that may mix old and new data.</source>
+        <translation>Ist beides nicht möglich, heben Sie die Startsperre auf. Ein Start danach kann alte und neue Daten vermischen.</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in the database {restoredDb}.</source>
+        <translation>Falls der Server seit der Umstellung lief, verlieren die Benutzer, was sie geschrieben haben. Es bleibt in der Datenbank {restoredDb} erhalten.</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in {newDbFolder}.</source>
+        <translation>Falls der Server seit der Umstellung lief, verlieren die Benutzer, was sie geschrieben haben. Es bleibt in {newDbFolder} erhalten.</translation>
+    </message>
+    <message>
+        <source>It may hold files that somebody else has put there, or belong to another site on the host.</source>
+        <translation>Es kann Dateien enthalten, die jemand anders dort abgelegt hat, oder zu einer anderen Installation auf dem Host gehören.</translation>
+    </message>
+    <message>
+        <source>Note what was edited, for a rollback.</source>
+        <translation>Für ein Rollback festhalten, was bearbeitet wurde.</translation>
+    </message>
+    <message>
+        <source>Note where the site&apos;s files are on {nodes}</source>
+        <translation>Erfassen, wo die Dateien auf {nodes} liegen</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}.</source>
+        <translation>Setzen Sie wieder die alten Werte. Sie stehen in {configText}.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Setzen Sie die alten Werte wieder. Sie stehen in {configText}. Einstellungen, die nur beim Start gelesen werden, brauchen außerdem einen Neustart jedes Servers, der seitdem gestartet ist.</translation>
+    </message>
+    <message>
+        <source>Set this change&apos;s variables back on {nodes}. Undo changes to a Compose file by hand first.</source>
+        <translation>Setzen Sie die Variablen dieser Änderung auf {nodes} zurück. Machen Sie Änderungen an einer Compose-Datei vorher von Hand rückgängig.</translation>
+    </message>
+    <message>
+        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema. The old package is kept in {packageFolder}.</source>
+        <translation>Das Paket startet den Server gleich nach der Installation. Ab dann kann die Datenbank das neue Schema haben. Das alte Paket bleibt in {packageFolder} erhalten.</translation>
+    </message>
+    <message>
+        <source>They are compared afterwards, with a sample of old and new uploads.</source>
+        <translation>Sie werden danach verglichen, samt einer Stichprobe alter und neuer Uploads.</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure keeps it from starting</source>
+        <translation>ein Ablauf von Rollcall verhindert den Start</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure kept {nodes} from starting</source>
+        <translation>ein Ablauf von Rollcall verhinderte den Start von {nodes}</translation>
+    </message>
+    <message>
+        <source>the hold on {node} names nobody, so somebody may be following a procedure by hand</source>
+        <translation>die Startsperre auf {node} nennt niemanden; vielleicht führt jemand einen Ablauf von Hand aus</translation>
+    </message>
+    <message>
+        <source>{node} is held by {owner} for the procedure {procedure}, at the step “{step}” since {time}</source>
+        <translation>{node} ist von {owner} für den Ablauf {procedure} gesperrt, seit {time} beim Schritt „{step}“</translation>
+    </message>
+    <message>
+        <source>Changes the variables of Compose back. A copy of the file stays.</source>
+        <translation>Setzt die Variablen von Compose zurück. Eine Kopie der Datei bleibt erhalten.</translation>
     </message>
 </context>
 <context>
@@ -23961,6 +24125,26 @@ no response: ihr Dienst läuft nicht, oder eine Platte ist voll; rejecting: sie 
     <message>
         <source>Export the plan</source>
         <translation>Plan exportieren</translation>
+    </message>
+    <message>
+        <source>Reading the hosts…</source>
+        <translation>Hosts werden gelesen…</translation>
+    </message>
+    <message>
+        <source>sudo did not accept the password for %1.</source>
+        <translation>sudo hat das Passwort für %1 nicht angenommen.</translation>
+    </message>
+    <message>
+        <source>To read the installation, sudo needs a password for %1.</source>
+        <translation>Zum Lesen der Installation verlangt sudo ein Passwort für %1.</translation>
+    </message>
+    <message>
+        <source>Rollcall runs nothing on a host that it has not read. Enter the password, or export the plan and follow it by hand.</source>
+        <translation>Rollcall führt nichts auf einem Host aus, den es nicht gelesen hat. Geben Sie das Passwort ein, oder exportieren Sie den Plan und folgen Sie ihm von Hand.</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>Passwort eingeben…</translation>
     </message>
 </context>
 <context>

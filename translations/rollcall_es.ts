@@ -11143,10 +11143,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
         <translation>Misma configuración</translation>
     </message>
     <message>
-        <source>New configuration in use</source>
-        <translation>Nueva configuración en uso</translation>
-    </message>
-    <message>
         <source>Database migrated</source>
         <translation>Base de datos migrada</translation>
     </message>
@@ -11443,10 +11439,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
     <message>
         <source>The other nodes with the same role keep serving.</source>
         <translation>Los demás nodos con el mismo rol siguen atendiendo.</translation>
-    </message>
-    <message>
-        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema.</source>
-        <translation>El paquete inicia el servidor en cuanto se instala. Desde entonces, la base de datos puede tener el nuevo esquema.</translation>
     </message>
     <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
@@ -12960,10 +12952,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>No output if no variable overrides them.</source>
         <translation>No hay salida si ninguna variable prevalece sobre ellos.</translation>
-    </message>
-    <message>
-        <source>Put the old .env back on {nodes}. Undo changes to a Compose file by hand first.</source>
-        <translation>Restaure el .env anterior en {nodes}. Deshaga antes a mano los cambios en un archivo de Compose.</translation>
     </message>
     <message>
         <source>Restore synchronous replication</source>
@@ -18634,18 +18622,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>La instalación de {node} no coincide con el archivo del clúster.</translation>
     </message>
     <message>
-        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
-        <translation>Rollcall no ha examinado la instalación de {nodes}; para ello necesita ssh o una salida pegada. Los pasos siguen el archivo del clúster y lo comprueban antes de detener nada.</translation>
-    </message>
-    <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
-        <translation>Puede que el volcado no quepa: la base de datos ocupa {need} MB y quedan {free} MB libres en /var/backups de {node}.</translation>
-    </message>
-    <message>
-        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
-        <translation>Puede que la versión nueva no quepa: la actual ocupa {need} MB y quedan {free} MB libres en {path} de {node}.</translation>
-    </message>
-    <message>
         <source>Correct its key install in the cluster file.</source>
         <translation>Corrija su clave install en el archivo del clúster.</translation>
     </message>
@@ -18750,10 +18726,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
         <translation>¿El nivel de log de los servidores vuelve a ser {logLevel}?</translation>
     </message>
     <message>
-        <source>Set the old values again. They are in config-before.txt.</source>
-        <translation>Restaure los valores anteriores. Están en config-before.txt.</translation>
-    </message>
-    <message>
         <source>These settings change: {keys}.</source>
         <translation>Cambian estos ajustes: {keys}.</translation>
     </message>
@@ -18776,10 +18748,6 @@ El mismo número en blocked_by en muchas filas: esa sesión tiene el bloqueo; si
     <message>
         <source>Restart Mattermost.</source>
         <translation>Reinicie Mattermost.</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>Restaure los valores anteriores. Están en config-before.txt. Los ajustes que solo se leen al arrancar requieren, además, reiniciar cada servidor que haya arrancado desde entonces.</translation>
     </message>
     <message>
         <source>A rollback needs the old values.</source>
@@ -20670,10 +20638,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Comprobar que el sitio usa los datos restaurados</translation>
     </message>
     <message>
-        <source>Check that this is a single server, with room for a copy.</source>
-        <translation>Comprobar que es un servidor único y que hay espacio para una copia.</translation>
-    </message>
-    <message>
         <source>Check the folders, and that there is room.</source>
         <translation>Comprobar las carpetas y el espacio libre.</translation>
     </message>
@@ -21028,10 +20992,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>On {nodes}, {setting} is not “{value}” yet.</source>
         <translation>En {nodes}, {setting} aún no es «{value}».</translation>
-    </message>
-    <message>
-        <source>The new values are in force on {nodes}.</source>
-        <translation>Los valores nuevos están en vigor en {nodes}.</translation>
     </message>
     <message>
         <source>Set the named values in the file.</source>
@@ -21463,10 +21423,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>{problem} Resuelva primero este problema crítico, salvo que esto sea su remedio.</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
-        <translation>sudo en {node} no funciona sin contraseña. La ejecución la pide una vez.</translation>
-    </message>
-    <message>
         <source>Upgraded from {from} to {to}.</source>
         <translation>Actualizado de {from} a {to}.</translation>
     </message>
@@ -21559,10 +21515,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Cambia el estado del plugin en el archivo de configuración.</translation>
     </message>
     <message>
-        <source>Deletes all packages in the cache of apt.</source>
-        <translation>Elimina todos los paquetes de la caché de apt.</translation>
-    </message>
-    <message>
         <source>Deletes any copy of the database that an earlier attempt has left.</source>
         <translation>Elimina cualquier copia de la base de datos que haya dejado un intento anterior.</translation>
     </message>
@@ -21589,10 +21541,6 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
     <message>
         <source>Goes back to the old database, and deletes the copy if it was never used.</source>
         <translation>Vuelve a la base de datos anterior y elimina la copia si nunca se usó.</translation>
-    </message>
-    <message>
-        <source>Replaces .env, and keeps the one that it replaces.</source>
-        <translation>Sustituye .env y conserva el archivo sustituido.</translation>
     </message>
     <message>
         <source>Replaces GitLab&apos;s package.</source>
@@ -21946,6 +21894,222 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
     <message>
         <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
         <translation>Si está activo, compruebe si un proxy situado delante del nodo elimina la cabecera Authorization.</translation>
+    </message>
+    <message>
+        <source>The wanted values are in force on {nodes}.</source>
+        <translation>Los valores deseados están en vigor en {nodes}.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files are not where they were before the change. The output says which.</source>
+        <translation>Hay archivos del sitio que ya no están donde estaban antes del cambio. La salida indica cuáles.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files were not checked, because nothing was noted before the change.</source>
+        <translation>No se comprobaron los archivos del sitio, porque no se anotó nada antes del cambio.</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {sampled} sampled uploads are still there, and it could not be checked whether users deleted the rest.</source>
+        <translation>Advertencia: solo quedan {found} de las {sampled} subidas de la muestra, y no se pudo comprobar si los usuarios eliminaron el resto.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}). No uploads were compared.</source>
+        <translation>Las carpetas y los archivos del sitio siguen en su lugar ({places}). No se comparó ninguna subida.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads. The database no longer names the rest.</source>
+        <translation>Las carpetas y los archivos del sitio siguen en su lugar ({places}), al igual que {found} de las {sampled} subidas de la muestra. La base de datos ya no hace referencia al resto.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads.</source>
+        <translation>Las carpetas y los archivos del sitio siguen en su lugar ({places}), al igual que {found} de las {sampled} subidas de la muestra.</translation>
+    </message>
+    <message>
+        <source>Wanted configuration in use</source>
+        <translation>Configuración deseada en uso</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch: so far {posts}, {files} and {accounts}.</source>
+        <translation>Los usuarios pierden lo que escribieron desde el cambio: por ahora, {posts}, {files} y {accounts}.</translation>
+    </message>
+    <message>
+        <source>The settings from before a change</source>
+        <translation>Los ajustes anteriores a un cambio</translation>
+    </message>
+    <message>
+        <source>Without it, that change cannot be rolled back.</source>
+        <translation>Sin ellos, ese cambio no se puede revertir.</translation>
+    </message>
+    <message>
+        <source>It holds uploads that are missing from the site&apos;s folder on {host}. Copy them back first.</source>
+        <translation>Contiene subidas que faltan en la carpeta del sitio en {host}. Vuelva a copiarlas allí primero.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no list of this, so look at what it holds before you delete it.</source>
+        <translation>Rollcall no tiene un inventario de esto; revise su contenido antes de eliminarlo.</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which Mattermost&apos;s package deletes when it is upgraded. Move that out of {folder}, and name its new place in the settings. For a link, name where it leads, and remove the link.</source>
+        <translation>{node} usa {paths}, que el paquete de Mattermost elimina al actualizarse. Muévalo fuera de {folder} e indique la nueva ubicación en los ajustes. Si es un enlace, indique su destino y elimine el enlace.</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which the upgrade would move away with the old program. Move that out of {folder}, and name its new place in the settings.</source>
+        <translation>{node} usa {paths}, que la actualización apartaría junto con el programa anterior. Muévalo fuera de {folder} e indique la nueva ubicación en los ajustes.</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s package deletes {paths} on {node}. Rollcall sets that aside, and puts it back once the package is installed.</source>
+        <translation>El paquete de Mattermost elimina {paths} en {node}. Rollcall lo aparta y lo repone una vez instalado el paquete.</translation>
+    </message>
+    <message>
+        <source>On {node}, the upgrade moves {paths} away with the old program. It is kept there, and no setting of the server names it.</source>
+        <translation>En {node}, la actualización aparta {paths} junto con el programa anterior. Se conserva allí, y ningún ajuste del servidor hace referencia a ello.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL archives its WAL, and the new server would write into the same archive. Turn archive_mode off, upgrade, and then give it a new archive.</source>
+        <translation>PostgreSQL archiva su WAL, y el servidor nuevo escribiría en el mismo archivo. Desactive archive_mode, actualice y después asígnele un destino nuevo.</translation>
+    </message>
+    <message>
+        <source>Other programs are connected to {databases} on the same server. A write of theirs would fail the copy after Mattermost has stopped. Stop them first.</source>
+        <translation>Hay otros programas conectados a {databases} en el mismo servidor. Si escriben, la copia fallará con Mattermost ya detenido. Deténgalos primero.</translation>
+    </message>
+    <message>
+        <source>The service on {node} is not enabled, so it would not start after the reboot. Enable it first: sudo systemctl enable {service}</source>
+        <translation>El servicio de {node} no está habilitado y no se iniciaría tras el reinicio. Habilítelo primero: sudo systemctl enable {service}</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops. The site&apos;s uploads are not compared afterwards.</source>
+        <translation>Rollcall no ha examinado la instalación de {nodes}; para ello necesita ssh o una salida pegada. Los pasos siguen el archivo del clúster y lo comprueban antes de detener nada. Las subidas del sitio no se comparan después.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall has not read it. A run is refused.</source>
+        <translation>sudo en {node} no funciona sin contraseña, así que Rollcall no lo ha examinado. Se rechaza la ejecución.</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}. Up to 2 GB must stay free.</source>
+        <translation>Puede que el volcado no quepa: la base de datos ocupa {need} MB y quedan {free} MB libres en /var/backups de {node}. Deben quedar libres hasta 2 GB.</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}. Up to 2 GB must stay free.</source>
+        <translation>Puede que la versión nueva no quepa: la actual ocupa {need} MB y quedan {free} MB libres en {path} de {node}. Deben quedar libres hasta 2 GB.</translation>
+    </message>
+    <message>
+        <source>The backup is from version {from}, which is later than this server&apos;s {to}. Upgrade the server first, or choose an earlier backup.</source>
+        <translation>La copia de seguridad es de la versión {from}, posterior a la {to} de este servidor. Actualice primero el servidor o elija una copia anterior.</translation>
+    </message>
+    <message>
+        <source>A healthy server may still have lost its old uploads.</source>
+        <translation>Un servidor sano puede haber perdido igualmente sus subidas antiguas.</translation>
+    </message>
+    <message>
+        <source>Ask whoever began the procedure to finish it. If it was interrupted, resume it or roll it back with its journal, in the Guide or with rollcall guide --resume.</source>
+        <translation>Pida a quien inició el procedimiento que lo termine. Si se interrumpió, reanúdelo o reviértalo con su diario, en la página Guía o con rollcall guide --resume.</translation>
+    </message>
+    <message>
+        <source>Check that only Mattermost uses this server, and that there is room for a copy.</source>
+        <translation>Comprobar que solo Mattermost usa este servidor y que hay espacio para una copia.</translation>
+    </message>
+    <message>
+        <source>Check that the old values can be set again.</source>
+        <translation>Comprobar que se pueden restablecer los valores anteriores.</translation>
+    </message>
+    <message>
+        <source>Check that the site&apos;s files are still in place on {nodes}</source>
+        <translation>Comprobar que los archivos del sitio siguen en su lugar en {nodes}</translation>
+    </message>
+    <message>
+        <source>Confirm what Rollcall has no list of</source>
+        <translation>Confirmar lo que Rollcall no tiene inventariado</translation>
+    </message>
+    <message>
+        <source>Count what users have written since the switch</source>
+        <translation>Contar lo que han escrito los usuarios desde el cambio</translation>
+    </message>
+    <message>
+        <source>Decide whether to go back</source>
+        <translation>Decidir si se vuelve atrás</translation>
+    </message>
+    <message>
+        <source>Does System Console show the old values?</source>
+        <translation>¿Aparecen los valores anteriores en System Console?</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time before the switch, including edits, deletions and passwords.</source>
+        <translation>Todo vuelve al momento anterior al cambio, incluidas las ediciones, las eliminaciones y las contraseñas.</translation>
+    </message>
+    <message>
+        <source>Go back to the time before the switch?</source>
+        <translation>¿Volver al momento anterior al cambio?</translation>
+    </message>
+    <message>
+        <source>Have the package at hand, and take the lock of apt.</source>
+        <translation>Tener listo el paquete y tomar el bloqueo de apt.</translation>
+    </message>
+    <message>
+        <source>Have you looked at what is in {unlistedItems}, and may all of it be deleted?</source>
+        <translation>¿Ha revisado el contenido de {unlistedItems} y se puede eliminar todo?</translation>
+    </message>
+    <message>
+        <source>If neither is possible, release the hold. A start after that may mix old and new data.</source>
+        <translation>Si nada de eso es posible, libere el bloqueo. Un arranque posterior puede mezclar datos antiguos y nuevos.</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in the database {restoredDb}.</source>
+        <translation>Si el servidor ha funcionado desde el cambio, los usuarios pierden lo que escribieron. Esos datos se conservan en la base de datos {restoredDb}.</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in {newDbFolder}.</source>
+        <translation>Si el servidor ha funcionado desde el cambio, los usuarios pierden lo que escribieron. Esos datos se conservan en {newDbFolder}.</translation>
+    </message>
+    <message>
+        <source>It may hold files that somebody else has put there, or belong to another site on the host.</source>
+        <translation>Puede contener archivos que otra persona haya dejado allí, o pertenecer a otro sitio del host.</translation>
+    </message>
+    <message>
+        <source>Note what was edited, for a rollback.</source>
+        <translation>Anotar lo que se editó, para poder revertirlo.</translation>
+    </message>
+    <message>
+        <source>Note where the site&apos;s files are on {nodes}</source>
+        <translation>Anotar dónde están los archivos del sitio en {nodes}</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}.</source>
+        <translation>Restaure los valores anteriores. Están en {configText}.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Restaure los valores anteriores. Están en {configText}. Los ajustes que solo se leen al arrancar requieren, además, reiniciar cada servidor que haya arrancado desde entonces.</translation>
+    </message>
+    <message>
+        <source>Set this change&apos;s variables back on {nodes}. Undo changes to a Compose file by hand first.</source>
+        <translation>Restablezca las variables de este cambio en {nodes}. Deshaga antes a mano los cambios en un archivo de Compose.</translation>
+    </message>
+    <message>
+        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema. The old package is kept in {packageFolder}.</source>
+        <translation>El paquete inicia el servidor en cuanto se instala. Desde entonces, la base de datos puede tener el nuevo esquema. El paquete anterior se conserva en {packageFolder}.</translation>
+    </message>
+    <message>
+        <source>They are compared afterwards, with a sample of old and new uploads.</source>
+        <translation>Se comparan después, junto con una muestra de subidas antiguas y recientes.</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure keeps it from starting</source>
+        <translation>un procedimiento de Rollcall impide que arranque</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure kept {nodes} from starting</source>
+        <translation>un procedimiento de Rollcall impedía el arranque de {nodes}</translation>
+    </message>
+    <message>
+        <source>the hold on {node} names nobody, so somebody may be following a procedure by hand</source>
+        <translation>el bloqueo de {node} no nombra a nadie; puede que alguien esté siguiendo un procedimiento a mano</translation>
+    </message>
+    <message>
+        <source>{node} is held by {owner} for the procedure {procedure}, at the step “{step}” since {time}</source>
+        <translation>{owner} mantiene bloqueado {node} para el procedimiento {procedure}, en el paso «{step}» desde {time}</translation>
+    </message>
+    <message>
+        <source>Changes the variables of Compose back. A copy of the file stays.</source>
+        <translation>Restablece las variables de Compose. Se conserva una copia del archivo.</translation>
     </message>
 </context>
 <context>
@@ -23961,6 +24125,26 @@ no response: su servicio está caído o hay un disco lleno; rejecting: se está 
     <message>
         <source>Export the plan</source>
         <translation>Exportar el plan</translation>
+    </message>
+    <message>
+        <source>Reading the hosts…</source>
+        <translation>Leyendo los hosts…</translation>
+    </message>
+    <message>
+        <source>sudo did not accept the password for %1.</source>
+        <translation>sudo no ha aceptado la contraseña de %1.</translation>
+    </message>
+    <message>
+        <source>To read the installation, sudo needs a password for %1.</source>
+        <translation>Para leer la instalación, sudo pide una contraseña para %1.</translation>
+    </message>
+    <message>
+        <source>Rollcall runs nothing on a host that it has not read. Enter the password, or export the plan and follow it by hand.</source>
+        <translation>Rollcall no ejecuta nada en un host que no ha leído. Introduzca la contraseña, o exporte el plan y sígalo a mano.</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>Introducir la contraseña…</translation>
     </message>
 </context>
 <context>

@@ -11143,10 +11143,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
         <translation>Même configuration</translation>
     </message>
     <message>
-        <source>New configuration in use</source>
-        <translation>Nouvelle configuration appliquée</translation>
-    </message>
-    <message>
         <source>Database migrated</source>
         <translation>Base de données migrée</translation>
     </message>
@@ -11443,10 +11439,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
     <message>
         <source>The other nodes with the same role keep serving.</source>
         <translation>Les autres nœuds du même rôle continuent de servir.</translation>
-    </message>
-    <message>
-        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema.</source>
-        <translation>Le paquet démarre le serveur dès son installation. La base peut dès lors avoir le nouveau schéma.</translation>
     </message>
     <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
@@ -12960,10 +12952,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>No output if no variable overrides them.</source>
         <translation>Aucune sortie si aucune variable ne prime sur eux.</translation>
-    </message>
-    <message>
-        <source>Put the old .env back on {nodes}. Undo changes to a Compose file by hand first.</source>
-        <translation>Restaurez l’ancien .env sur {nodes}. Annulez d’abord à la main les modifications d’un fichier Compose.</translation>
     </message>
     <message>
         <source>Restore synchronous replication</source>
@@ -18634,18 +18622,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>L’installation sur {node} ne correspond pas au fichier du cluster.</translation>
     </message>
     <message>
-        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
-        <translation>Rollcall n’a pas examiné l’installation sur {nodes}&#xa0;: il lui faut ssh ou une sortie collée. Les étapes suivent le fichier du cluster et le vérifient avant tout arrêt.</translation>
-    </message>
-    <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
-        <translation>Le dump risque de ne pas tenir&#xa0;: la base fait {need} Mo, et il reste {free} Mo dans /var/backups sur {node}.</translation>
-    </message>
-    <message>
-        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
-        <translation>La nouvelle version risque de ne pas tenir&#xa0;: l’actuelle fait {need} Mo, et il reste {free} Mo dans {path} sur {node}.</translation>
-    </message>
-    <message>
         <source>Correct its key install in the cluster file.</source>
         <translation>Corrigez sa clé install dans le fichier du cluster.</translation>
     </message>
@@ -18750,10 +18726,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
         <translation>Les logs des serveurs sont-ils revenus au niveau {logLevel}&#xa0;?</translation>
     </message>
     <message>
-        <source>Set the old values again. They are in config-before.txt.</source>
-        <translation>Rétablissez les anciennes valeurs, notées dans config-before.txt.</translation>
-    </message>
-    <message>
         <source>These settings change: {keys}.</source>
         <translation>Paramètres modifiés&#xa0;: {keys}.</translation>
     </message>
@@ -18776,10 +18748,6 @@ Le même numéro dans blocked_by sur de nombreuses lignes&#xa0;: cette session d
     <message>
         <source>Restart Mattermost.</source>
         <translation>Redémarrez Mattermost.</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>Rétablissez les anciennes valeurs, notées dans config-before.txt. Pour les paramètres lus seulement au démarrage, redémarrez aussi chaque serveur lancé entre-temps.</translation>
     </message>
     <message>
         <source>A rollback needs the old values.</source>
@@ -20670,10 +20638,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Vérifier que le site utilise les données restaurées</translation>
     </message>
     <message>
-        <source>Check that this is a single server, with room for a copy.</source>
-        <translation>Vérifier qu’il s’agit d’un serveur unique, avec de la place pour une copie.</translation>
-    </message>
-    <message>
         <source>Check the folders, and that there is room.</source>
         <translation>Vérifier les dossiers et l’espace disponible.</translation>
     </message>
@@ -21028,10 +20992,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>On {nodes}, {setting} is not “{value}” yet.</source>
         <translation>Sur {nodes}, {setting} ne vaut pas encore «&#xa0;{value}&#xa0;».</translation>
-    </message>
-    <message>
-        <source>The new values are in force on {nodes}.</source>
-        <translation>Les nouvelles valeurs sont en vigueur sur {nodes}.</translation>
     </message>
     <message>
         <source>Set the named values in the file.</source>
@@ -21463,10 +21423,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>{problem} Corrigez d’abord ce problème critique, sauf si ceci en est le remède.</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
-        <translation>sudo sur {node} ne fonctionne pas sans mot de passe. L’exécution le demande une fois.</translation>
-    </message>
-    <message>
         <source>Upgraded from {from} to {to}.</source>
         <translation>Mis à niveau de {from} vers {to}.</translation>
     </message>
@@ -21559,10 +21515,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Modifie l’état du plugin dans le fichier de configuration.</translation>
     </message>
     <message>
-        <source>Deletes all packages in the cache of apt.</source>
-        <translation>Supprime tous les paquets du cache d’apt.</translation>
-    </message>
-    <message>
         <source>Deletes any copy of the database that an earlier attempt has left.</source>
         <translation>Supprime toute copie de la base de données laissée par une tentative précédente.</translation>
     </message>
@@ -21589,10 +21541,6 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
     <message>
         <source>Goes back to the old database, and deletes the copy if it was never used.</source>
         <translation>Revient à l’ancienne base de données et supprime la copie si elle n’a jamais servi.</translation>
-    </message>
-    <message>
-        <source>Replaces .env, and keeps the one that it replaces.</source>
-        <translation>Remplace .env et conserve le fichier remplacé.</translation>
     </message>
     <message>
         <source>Replaces GitLab&apos;s package.</source>
@@ -21946,6 +21894,222 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
     <message>
         <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
         <translation>S’il est actif, vérifiez si un proxy placé devant le nœud supprime l’en-tête Authorization.</translation>
+    </message>
+    <message>
+        <source>The wanted values are in force on {nodes}.</source>
+        <translation>Les valeurs voulues sont en vigueur sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files are not where they were before the change. The output says which.</source>
+        <translation>Des fichiers du site ne sont plus là où ils étaient avant la modification. La sortie indique lesquels.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files were not checked, because nothing was noted before the change.</source>
+        <translation>Les fichiers du site n’ont pas été vérifiés, car rien n’a été relevé avant la modification.</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {sampled} sampled uploads are still there, and it could not be checked whether users deleted the rest.</source>
+        <translation>Attention : fichiers de l’échantillon encore présents : seulement {found} sur {sampled}. Impossible de vérifier si des utilisateurs ont supprimé les autres.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}). No uploads were compared.</source>
+        <translation>Les dossiers et fichiers du site sont en place ({places}). Aucun fichier envoyé n’a été comparé.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads. The database no longer names the rest.</source>
+        <translation>Les dossiers et fichiers du site sont en place ({places}), ainsi que {found} sur {sampled} des fichiers envoyés de l’échantillon. La base ne référence plus les autres.</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads.</source>
+        <translation>Les dossiers et fichiers du site sont en place ({places}), ainsi que {found} sur {sampled} des fichiers envoyés de l’échantillon.</translation>
+    </message>
+    <message>
+        <source>Wanted configuration in use</source>
+        <translation>Configuration voulue appliquée</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch: so far {posts}, {files} and {accounts}.</source>
+        <translation>Les utilisateurs perdent ce qu’ils ont écrit depuis la bascule : pour l’instant {posts}, {files} et {accounts}.</translation>
+    </message>
+    <message>
+        <source>The settings from before a change</source>
+        <translation>Les paramètres d’avant une modification</translation>
+    </message>
+    <message>
+        <source>Without it, that change cannot be rolled back.</source>
+        <translation>Sans eux, cette modification ne peut pas être annulée.</translation>
+    </message>
+    <message>
+        <source>It holds uploads that are missing from the site&apos;s folder on {host}. Copy them back first.</source>
+        <translation>Cet élément contient des fichiers envoyés qui manquent dans le dossier du site sur {host}. Recopiez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>Rollcall has no list of this, so look at what it holds before you delete it.</source>
+        <translation>Rollcall n’en a pas l’inventaire : examinez son contenu avant de le supprimer.</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which Mattermost&apos;s package deletes when it is upgraded. Move that out of {folder}, and name its new place in the settings. For a link, name where it leads, and remove the link.</source>
+        <translation>{node} utilise {paths}, que le paquet de Mattermost supprime lors de sa mise à niveau. Déplacez cela hors de {folder} et indiquez le nouvel emplacement dans les paramètres. Pour un lien, indiquez sa cible et supprimez le lien.</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which the upgrade would move away with the old program. Move that out of {folder}, and name its new place in the settings.</source>
+        <translation>{node} utilise {paths}, que la mise à niveau déplacerait avec l’ancien programme. Déplacez cela hors de {folder} et indiquez le nouvel emplacement dans les paramètres.</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s package deletes {paths} on {node}. Rollcall sets that aside, and puts it back once the package is installed.</source>
+        <translation>Le paquet de Mattermost supprime {paths} sur {node}. Rollcall met cela de côté et le remet en place une fois le paquet installé.</translation>
+    </message>
+    <message>
+        <source>On {node}, the upgrade moves {paths} away with the old program. It is kept there, and no setting of the server names it.</source>
+        <translation>Sur {node}, la mise à niveau déplace {paths} avec l’ancien programme. Cela y est conservé, et aucun paramètre du serveur n’y fait référence.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL archives its WAL, and the new server would write into the same archive. Turn archive_mode off, upgrade, and then give it a new archive.</source>
+        <translation>PostgreSQL archive ses WAL, et le nouveau serveur écrirait dans la même archive. Désactivez archive_mode, faites la mise à niveau, puis donnez-lui une nouvelle archive.</translation>
+    </message>
+    <message>
+        <source>Other programs are connected to {databases} on the same server. A write of theirs would fail the copy after Mattermost has stopped. Stop them first.</source>
+        <translation>D’autres programmes sont connectés à {databases} sur le même serveur. S’ils écrivent, la copie échouera après l’arrêt de Mattermost. Arrêtez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>The service on {node} is not enabled, so it would not start after the reboot. Enable it first: sudo systemctl enable {service}</source>
+        <translation>Le service sur {node} n’est pas activé et ne démarrerait pas après le redémarrage. Activez-le d’abord : sudo systemctl enable {service}</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops. The site&apos;s uploads are not compared afterwards.</source>
+        <translation>Rollcall n’a pas examiné l’installation sur {nodes} : il lui faut ssh ou une sortie collée. Les étapes suivent le fichier du cluster et le vérifient avant tout arrêt. Les fichiers envoyés ne sont pas comparés ensuite.</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall has not read it. A run is refused.</source>
+        <translation>sudo sur {node} ne fonctionne pas sans mot de passe ; Rollcall n’a donc pas examiné cet hôte. L’exécution est refusée.</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}. Up to 2 GB must stay free.</source>
+        <translation>Le dump risque de ne pas tenir : la base fait {need} Mo, et il reste {free} Mo dans /var/backups sur {node}. Jusqu’à 2 Go doivent rester libres.</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}. Up to 2 GB must stay free.</source>
+        <translation>La nouvelle version risque de ne pas tenir : l’actuelle fait {need} Mo, et il reste {free} Mo dans {path} sur {node}. Jusqu’à 2 Go doivent rester libres.</translation>
+    </message>
+    <message>
+        <source>The backup is from version {from}, which is later than this server&apos;s {to}. Upgrade the server first, or choose an earlier backup.</source>
+        <translation>La sauvegarde provient de la version {from}, plus récente que la {to} de ce serveur. Mettez d’abord le serveur à niveau, ou choisissez une sauvegarde plus ancienne.</translation>
+    </message>
+    <message>
+        <source>A healthy server may still have lost its old uploads.</source>
+        <translation>Un serveur sain peut tout de même avoir perdu ses anciens fichiers.</translation>
+    </message>
+    <message>
+        <source>Ask whoever began the procedure to finish it. If it was interrupted, resume it or roll it back with its journal, in the Guide or with rollcall guide --resume.</source>
+        <translation>Demandez à la personne qui a lancé la procédure de la terminer. Si elle a été interrompue, reprenez-la ou revenez en arrière avec son journal, dans la page Guide ou avec rollcall guide --resume.</translation>
+    </message>
+    <message>
+        <source>Check that only Mattermost uses this server, and that there is room for a copy.</source>
+        <translation>Vérifier que seul Mattermost utilise ce serveur et qu’il y a de la place pour une copie.</translation>
+    </message>
+    <message>
+        <source>Check that the old values can be set again.</source>
+        <translation>Vérifier que les anciennes valeurs peuvent être rétablies.</translation>
+    </message>
+    <message>
+        <source>Check that the site&apos;s files are still in place on {nodes}</source>
+        <translation>Vérifier que les fichiers du site sont toujours en place sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Confirm what Rollcall has no list of</source>
+        <translation>Confirmer ce dont Rollcall n’a pas l’inventaire</translation>
+    </message>
+    <message>
+        <source>Count what users have written since the switch</source>
+        <translation>Compter ce que les utilisateurs ont écrit depuis la bascule</translation>
+    </message>
+    <message>
+        <source>Decide whether to go back</source>
+        <translation>Décider de revenir ou non en arrière</translation>
+    </message>
+    <message>
+        <source>Does System Console show the old values?</source>
+        <translation>La console système affiche-t-elle les anciennes valeurs ?</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time before the switch, including edits, deletions and passwords.</source>
+        <translation>Tout revient à l’état d’avant la bascule, y compris les modifications, les suppressions et les mots de passe.</translation>
+    </message>
+    <message>
+        <source>Go back to the time before the switch?</source>
+        <translation>Revenir à l’état d’avant la bascule ?</translation>
+    </message>
+    <message>
+        <source>Have the package at hand, and take the lock of apt.</source>
+        <translation>Préparer le paquet et prendre le verrou d’apt.</translation>
+    </message>
+    <message>
+        <source>Have you looked at what is in {unlistedItems}, and may all of it be deleted?</source>
+        <translation>Avez-vous examiné le contenu de {unlistedItems}, et tout peut-il être supprimé ?</translation>
+    </message>
+    <message>
+        <source>If neither is possible, release the hold. A start after that may mix old and new data.</source>
+        <translation>Si aucun des deux n’est possible, levez le blocage. Un démarrage peut ensuite mélanger anciennes et nouvelles données.</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in the database {restoredDb}.</source>
+        <translation>Si le serveur a fonctionné depuis la bascule, les utilisateurs perdent ce qu’ils ont écrit. Ces données sont conservées dans la base {restoredDb}.</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in {newDbFolder}.</source>
+        <translation>Si le serveur a fonctionné depuis la bascule, les utilisateurs perdent ce qu’ils ont écrit. Ces données sont conservées dans {newDbFolder}.</translation>
+    </message>
+    <message>
+        <source>It may hold files that somebody else has put there, or belong to another site on the host.</source>
+        <translation>Cela peut contenir des fichiers déposés par quelqu’un d’autre, ou appartenir à un autre site de l’hôte.</translation>
+    </message>
+    <message>
+        <source>Note what was edited, for a rollback.</source>
+        <translation>Noter ce qui a été modifié, en vue d’une annulation.</translation>
+    </message>
+    <message>
+        <source>Note where the site&apos;s files are on {nodes}</source>
+        <translation>Relever l’emplacement des fichiers du site sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}.</source>
+        <translation>Rétablissez les anciennes valeurs, notées dans {configText}.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Rétablissez les anciennes valeurs, notées dans {configText}. Pour les paramètres lus seulement au démarrage, redémarrez aussi chaque serveur lancé entre-temps.</translation>
+    </message>
+    <message>
+        <source>Set this change&apos;s variables back on {nodes}. Undo changes to a Compose file by hand first.</source>
+        <translation>Rétablissez les variables de cette modification sur {nodes}. Annulez d’abord à la main les modifications d’un fichier Compose.</translation>
+    </message>
+    <message>
+        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema. The old package is kept in {packageFolder}.</source>
+        <translation>Le paquet démarre le serveur dès son installation. La base peut dès lors avoir le nouveau schéma. L’ancien paquet est conservé dans {packageFolder}.</translation>
+    </message>
+    <message>
+        <source>They are compared afterwards, with a sample of old and new uploads.</source>
+        <translation>Ils sont comparés ensuite, avec un échantillon de fichiers envoyés, anciens et récents.</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure keeps it from starting</source>
+        <translation>une procédure de Rollcall l’empêche de démarrer</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure kept {nodes} from starting</source>
+        <translation>une procédure de Rollcall empêchait {nodes} de démarrer</translation>
+    </message>
+    <message>
+        <source>the hold on {node} names nobody, so somebody may be following a procedure by hand</source>
+        <translation>le blocage de {node} ne nomme personne ; quelqu’un suit peut-être une procédure à la main</translation>
+    </message>
+    <message>
+        <source>{node} is held by {owner} for the procedure {procedure}, at the step “{step}” since {time}</source>
+        <translation>{node} est bloqué par {owner} pour la procédure {procedure}, à l’étape « {step} » depuis {time}</translation>
+    </message>
+    <message>
+        <source>Changes the variables of Compose back. A copy of the file stays.</source>
+        <translation>Rétablit les variables de Compose. Une copie du fichier est conservée.</translation>
     </message>
 </context>
 <context>
@@ -23961,6 +24125,26 @@ no response&#xa0;: son service est arrêté ou un disque est plein&#xa0;; reject
     <message>
         <source>Export the plan</source>
         <translation>Exporter le plan</translation>
+    </message>
+    <message>
+        <source>Reading the hosts…</source>
+        <translation>Lecture des hôtes…</translation>
+    </message>
+    <message>
+        <source>sudo did not accept the password for %1.</source>
+        <translation>sudo a refusé le mot de passe de %1.</translation>
+    </message>
+    <message>
+        <source>To read the installation, sudo needs a password for %1.</source>
+        <translation>Pour lire l’installation, sudo demande un mot de passe pour %1.</translation>
+    </message>
+    <message>
+        <source>Rollcall runs nothing on a host that it has not read. Enter the password, or export the plan and follow it by hand.</source>
+        <translation>Rollcall n’exécute rien sur un hôte qu’il n’a pas examiné. Saisissez le mot de passe, ou exportez le plan et suivez-le à la main.</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>Saisir le mot de passe…</translation>
     </message>
 </context>
 <context>

@@ -10960,10 +10960,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <translation>設定が一致</translation>
     </message>
     <message>
-        <source>New configuration in use</source>
-        <translation>新しい設定を適用済み</translation>
-    </message>
-    <message>
         <source>Database migrated</source>
         <translation>マイグレーション済み</translation>
     </message>
@@ -11260,10 +11256,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
     <message>
         <source>The other nodes with the same role keep serving.</source>
         <translation>同じロールの他のノードが処理を続けます。</translation>
-    </message>
-    <message>
-        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema.</source>
-        <translation>パッケージはインストール直後にサーバーを起動します。それ以降、スキーマが変更されている可能性があります。</translation>
     </message>
     <message>
         <source>These commands are untried: they follow AWS&apos;s reference. Check the result in the target group.</source>
@@ -12770,10 +12762,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>No output if no variable overrides them.</source>
         <translation>上書きする変数がなければ、何も出力されません。</translation>
-    </message>
-    <message>
-        <source>Put the old .env back on {nodes}. Undo changes to a Compose file by hand first.</source>
-        <translation>{nodes}の .env を元に戻します。Compose ファイルの変更は先に手動で戻してください。</translation>
     </message>
     <message>
         <source>Restore synchronous replication</source>
@@ -18420,18 +18408,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>{node} のインストールがクラスターファイルの記述と異なります。</translation>
     </message>
     <message>
-        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops.</source>
-        <translation>Rollcall は {nodes} のインストールを確認していません。確認には ssh か出力の貼り付けが必要です。手順はクラスターファイルに従い、停止の前にその内容を検証します。</translation>
-    </message>
-    <message>
-        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}.</source>
-        <translation>ダンプの容量が足りない可能性があります。データベースは {need} MB で、{node} の /var/backups の空きは {free} MB です。</translation>
-    </message>
-    <message>
-        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}.</source>
-        <translation>新バージョンの容量が足りない可能性があります。現行バージョンは {need} MB で、{node} の {path} の空きは {free} MB です。</translation>
-    </message>
-    <message>
         <source>Correct its key install in the cluster file.</source>
         <translation>クラスターファイルでこのノードの install キーを修正してください。</translation>
     </message>
@@ -18536,10 +18512,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
         <translation>サーバーのログレベルは{logLevel}に戻りましたか？</translation>
     </message>
     <message>
-        <source>Set the old values again. They are in config-before.txt.</source>
-        <translation>config-before.txtにある元の値に戻します。</translation>
-    </message>
-    <message>
         <source>These settings change: {keys}.</source>
         <translation>変更する設定項目: {keys}。</translation>
     </message>
@@ -18562,10 +18534,6 @@ The same number in blocked_by in many rows: that session holds the lock; no rows
     <message>
         <source>Restart Mattermost.</source>
         <translation>Mattermostを再起動します。</translation>
-    </message>
-    <message>
-        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
-        <translation>config-before.txtにある元の値に戻します。起動時にのみ読み込まれる設定項目では、変更後に起動した各サーバーの再起動も必要です。</translation>
     </message>
     <message>
         <source>A rollback needs the old values.</source>
@@ -20440,10 +20408,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>サイトが復元したデータを使っていることを確認</translation>
     </message>
     <message>
-        <source>Check that this is a single server, with room for a copy.</source>
-        <translation>単一サーバーであり、コピー用の空き容量があることを確認します。</translation>
-    </message>
-    <message>
         <source>Check the folders, and that there is room.</source>
         <translation>フォルダーと空き容量を確認します。</translation>
     </message>
@@ -20798,10 +20762,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>On {nodes}, {setting} is not “{value}” yet.</source>
         <translation>{nodes}の{setting}はまだ「{value}」になっていません。</translation>
-    </message>
-    <message>
-        <source>The new values are in force on {nodes}.</source>
-        <translation>{nodes}で新しい値が有効になっています。</translation>
     </message>
     <message>
         <source>Set the named values in the file.</source>
@@ -21230,10 +21190,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>{problem} この作業で解決する場合を除き、先にこの重大な問題を解消してください。</translation>
     </message>
     <message>
-        <source>sudo on {node} does not work without a password. A run asks for it once.</source>
-        <translation>{node} の sudo にはパスワードが必要です。自動実行時に一度だけ尋ねます。</translation>
-    </message>
-    <message>
         <source>Upgraded from {from} to {to}.</source>
         <translation>{from} から {to} にアップグレードしました。</translation>
     </message>
@@ -21326,10 +21282,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>設定ファイルのプラグインの状態を変更します。</translation>
     </message>
     <message>
-        <source>Deletes all packages in the cache of apt.</source>
-        <translation>apt のキャッシュにあるすべてのパッケージを削除します。</translation>
-    </message>
-    <message>
         <source>Deletes any copy of the database that an earlier attempt has left.</source>
         <translation>以前の試行で残ったデータベースのコピーがあれば削除します。</translation>
     </message>
@@ -21356,10 +21308,6 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
     <message>
         <source>Goes back to the old database, and deletes the copy if it was never used.</source>
         <translation>古いデータベースに戻し、コピーが未使用なら削除します。</translation>
-    </message>
-    <message>
-        <source>Replaces .env, and keeps the one that it replaces.</source>
-        <translation>.env を置き換え、元のファイルは残します。</translation>
     </message>
     <message>
         <source>Replaces GitLab&apos;s package.</source>
@@ -21708,6 +21656,222 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
     <message>
         <source>If it is active, see whether a proxy in front of the node drops the header Authorization.</source>
         <translation>有効な場合は、ノードの手前のプロキシがAuthorizationヘッダーを削除していないか確認します。</translation>
+    </message>
+    <message>
+        <source>The wanted values are in force on {nodes}.</source>
+        <translation>{nodes}で目的の値が有効になっています。</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files are not where they were before the change. The output says which.</source>
+        <translation>サイトのファイルが変更前の場所にありません。該当するものは出力に示されています。</translation>
+    </message>
+    <message>
+        <source>The site&apos;s files were not checked, because nothing was noted before the change.</source>
+        <translation>変更前の記録がないため、サイトのファイルは確認していません。</translation>
+    </message>
+    <message>
+        <source>Warning: only {found} of {sampled} sampled uploads are still there, and it could not be checked whether users deleted the rest.</source>
+        <translation>警告: 抽出したアップロード {sampled} 件中、残っているのは {found} 件だけです。残りをユーザーが削除したかどうかは確認できませんでした。</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}). No uploads were compared.</source>
+        <translation>サイトのフォルダーとファイル（{places} 件）は元の場所にあります。アップロードは比較していません。</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads. The database no longer names the rest.</source>
+        <translation>サイトのフォルダーとファイル（{places} 件）と、抽出したアップロード {sampled} 件中 {found} 件は元の場所にあります。残りはデータベースからも削除されています。</translation>
+    </message>
+    <message>
+        <source>The site&apos;s folders and files are in place ({places}), and so are {found} of {sampled} sampled uploads.</source>
+        <translation>サイトのフォルダーとファイル（{places} 件）と、抽出したアップロード {sampled} 件中 {found} 件は元の場所にあります。</translation>
+    </message>
+    <message>
+        <source>Wanted configuration in use</source>
+        <translation>目的の設定を適用済み</translation>
+    </message>
+    <message>
+        <source>Users lose what they wrote since the switch: so far {posts}, {files} and {accounts}.</source>
+        <translation>切り替え後の書き込みは失われます。現時点では{posts}、{files}、{accounts}です。</translation>
+    </message>
+    <message>
+        <source>The settings from before a change</source>
+        <translation>変更前の設定</translation>
+    </message>
+    <message>
+        <source>Without it, that change cannot be rolled back.</source>
+        <translation>削除すると、その変更をロールバックできなくなります。</translation>
+    </message>
+    <message>
+        <source>It holds uploads that are missing from the site&apos;s folder on {host}. Copy them back first.</source>
+        <translation>{host}のサイトのフォルダーにないアップロードが含まれています。先にコピーして戻してください。</translation>
+    </message>
+    <message>
+        <source>Rollcall has no list of this, so look at what it holds before you delete it.</source>
+        <translation>Rollcall には内容の一覧がありません。削除する前に中身を確認してください。</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which Mattermost&apos;s package deletes when it is upgraded. Move that out of {folder}, and name its new place in the settings. For a link, name where it leads, and remove the link.</source>
+        <translation>{node}は {paths} を使用していますが、Mattermost のパッケージはアップグレード時にこれを削除します。{folder} の外に移動し、新しい場所を設定で指定してください。リンクの場合はリンク先を指定し、リンクを削除してください。</translation>
+    </message>
+    <message>
+        <source>{node} uses {paths}, which the upgrade would move away with the old program. Move that out of {folder}, and name its new place in the settings.</source>
+        <translation>{node}は {paths} を使用していますが、アップグレードすると古いプログラムと一緒に退避されます。{folder} の外に移動し、新しい場所を設定で指定してください。</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s package deletes {paths} on {node}. Rollcall sets that aside, and puts it back once the package is installed.</source>
+        <translation>Mattermost のパッケージは{node}の {paths} を削除します。Rollcall はこれを退避し、インストール後に元に戻します。</translation>
+    </message>
+    <message>
+        <source>On {node}, the upgrade moves {paths} away with the old program. It is kept there, and no setting of the server names it.</source>
+        <translation>{node}では、アップグレードにより {paths} が古いプログラムと一緒に退避され、そこに保管されます。サーバーの設定からは参照されていません。</translation>
+    </message>
+    <message>
+        <source>PostgreSQL archives its WAL, and the new server would write into the same archive. Turn archive_mode off, upgrade, and then give it a new archive.</source>
+        <translation>PostgreSQL は WAL をアーカイブしており、新しいサーバーも同じアーカイブに書き込んでしまいます。archive_mode をオフにしてアップグレードし、その後で新しいアーカイブを設定してください。</translation>
+    </message>
+    <message>
+        <source>Other programs are connected to {databases} on the same server. A write of theirs would fail the copy after Mattermost has stopped. Stop them first.</source>
+        <translation>同じサーバーの {databases} に他のプログラムが接続しています。書き込みがあると、Mattermost の停止後にコピーが失敗します。先にそれらを停止してください。</translation>
+    </message>
+    <message>
+        <source>The service on {node} is not enabled, so it would not start after the reboot. Enable it first: sudo systemctl enable {service}</source>
+        <translation>{node}のサービスは有効化されていないため、再起動後に起動しません。先に有効化してください: sudo systemctl enable {service}</translation>
+    </message>
+    <message>
+        <source>Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. The steps follow the cluster file, and check it before anything stops. The site&apos;s uploads are not compared afterwards.</source>
+        <translation>Rollcall は {nodes} のインストールを確認していません。確認には ssh か出力の貼り付けが必要です。手順はクラスターファイルに従い、停止の前にその内容を検証します。作業後のアップロードの比較は行いません。</translation>
+    </message>
+    <message>
+        <source>sudo on {node} does not work without a password, so Rollcall has not read it. A run is refused.</source>
+        <translation>{node} の sudo にはパスワードが必要なため、Rollcall はこのホストを確認していません。自動実行はできません。</translation>
+    </message>
+    <message>
+        <source>The dump may not fit: the database has {need} MB, and {free} MB are free in /var/backups on {node}. Up to 2 GB must stay free.</source>
+        <translation>ダンプの容量が足りない可能性があります。データベースは {need} MB で、{node} の /var/backups の空きは {free} MB です。最大 2 GB の空きを残す必要があります。</translation>
+    </message>
+    <message>
+        <source>The new version may not fit: the running one has {need} MB, and {free} MB are free in {path} on {node}. Up to 2 GB must stay free.</source>
+        <translation>新バージョンの容量が足りない可能性があります。現行バージョンは {need} MB で、{node} の {path} の空きは {free} MB です。最大 2 GB の空きを残す必要があります。</translation>
+    </message>
+    <message>
+        <source>The backup is from version {from}, which is later than this server&apos;s {to}. Upgrade the server first, or choose an earlier backup.</source>
+        <translation>バックアップのバージョン {from} は、このサーバーの {to} より新しいものです。先にサーバーをアップグレードするか、より古いバックアップを選んでください。</translation>
+    </message>
+    <message>
+        <source>A healthy server may still have lost its old uploads.</source>
+        <translation>正常なサーバーでも、古いアップロードを失っている場合があります。</translation>
+    </message>
+    <message>
+        <source>Ask whoever began the procedure to finish it. If it was interrupted, resume it or roll it back with its journal, in the Guide or with rollcall guide --resume.</source>
+        <translation>作業を始めた人に完了を依頼してください。中断されている場合は、「ガイド」または rollcall guide --resume で、作業ログから再開するかロールバックしてください。</translation>
+    </message>
+    <message>
+        <source>Check that only Mattermost uses this server, and that there is room for a copy.</source>
+        <translation>このサーバーを使用しているのが Mattermost だけで、コピー用の空き容量があることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the old values can be set again.</source>
+        <translation>元の値に戻せることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the site&apos;s files are still in place on {nodes}</source>
+        <translation>{nodes}でサイトのファイルが元の場所にあることを確認</translation>
+    </message>
+    <message>
+        <source>Confirm what Rollcall has no list of</source>
+        <translation>Rollcall に一覧がない項目を確認</translation>
+    </message>
+    <message>
+        <source>Count what users have written since the switch</source>
+        <translation>切り替え後のユーザーの書き込みを集計</translation>
+    </message>
+    <message>
+        <source>Decide whether to go back</source>
+        <translation>元に戻すかどうかを判断</translation>
+    </message>
+    <message>
+        <source>Does System Console show the old values?</source>
+        <translation>システムコンソールに元の値が表示されていますか？</translation>
+    </message>
+    <message>
+        <source>Everything goes back to the time before the switch, including edits, deletions and passwords.</source>
+        <translation>編集、削除、パスワードも含め、すべてが切り替え前の時点に戻ります。</translation>
+    </message>
+    <message>
+        <source>Go back to the time before the switch?</source>
+        <translation>切り替え前の時点に戻しますか？</translation>
+    </message>
+    <message>
+        <source>Have the package at hand, and take the lock of apt.</source>
+        <translation>パッケージを用意し、apt のロックを取得します。</translation>
+    </message>
+    <message>
+        <source>Have you looked at what is in {unlistedItems}, and may all of it be deleted?</source>
+        <translation>{unlistedItems} の中身を確認し、すべて削除してよいと判断しましたか？</translation>
+    </message>
+    <message>
+        <source>If neither is possible, release the hold. A start after that may mix old and new data.</source>
+        <translation>どちらもできない場合は、起動ロックを解除してください。その後に起動すると、新旧のデータが混在するおそれがあります。</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in the database {restoredDb}.</source>
+        <translation>切り替え後にサーバーが稼働していた場合、ユーザーの書き込みは失われます。そのデータはデータベース {restoredDb} に残ります。</translation>
+    </message>
+    <message>
+        <source>If the server has run since the switch, users lose what they wrote. It is kept in {newDbFolder}.</source>
+        <translation>切り替え後にサーバーが稼働していた場合、ユーザーの書き込みは失われます。そのデータは {newDbFolder} に残ります。</translation>
+    </message>
+    <message>
+        <source>It may hold files that somebody else has put there, or belong to another site on the host.</source>
+        <translation>他の人が置いたファイルが含まれているか、同じホストの別のサイトのものである可能性があります。</translation>
+    </message>
+    <message>
+        <source>Note what was edited, for a rollback.</source>
+        <translation>ロールバックに備えて編集内容を記録します。</translation>
+    </message>
+    <message>
+        <source>Note where the site&apos;s files are on {nodes}</source>
+        <translation>{nodes}のサイトのファイルの場所を記録</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}.</source>
+        <translation>{configText}にある元の値に戻します。</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in {configText}. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>{configText}にある元の値に戻します。起動時にのみ読み込まれる設定項目では、変更後に起動した各サーバーの再起動も必要です。</translation>
+    </message>
+    <message>
+        <source>Set this change&apos;s variables back on {nodes}. Undo changes to a Compose file by hand first.</source>
+        <translation>{nodes}でこの変更の変数を元に戻します。Compose ファイルの変更は先に手動で戻してください。</translation>
+    </message>
+    <message>
+        <source>The package starts the server as soon as it is installed. From then on, the database may have the new schema. The old package is kept in {packageFolder}.</source>
+        <translation>パッケージはインストール直後にサーバーを起動します。それ以降、スキーマが変更されている可能性があります。古いパッケージは {packageFolder} に保管されます。</translation>
+    </message>
+    <message>
+        <source>They are compared afterwards, with a sample of old and new uploads.</source>
+        <translation>新旧のアップロードの一部とあわせて、後で比較します。</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure keeps it from starting</source>
+        <translation>Rollcall の作業が起動を止めています</translation>
+    </message>
+    <message>
+        <source>a Rollcall procedure kept {nodes} from starting</source>
+        <translation>Rollcall の作業が{nodes}の起動を止めていました</translation>
+    </message>
+    <message>
+        <source>the hold on {node} names nobody, so somebody may be following a procedure by hand</source>
+        <translation>{node}の起動ロックには実行者の記録がないため、誰かが手動で作業している可能性があります</translation>
+    </message>
+    <message>
+        <source>{node} is held by {owner} for the procedure {procedure}, at the step “{step}” since {time}</source>
+        <translation>{node}は{owner}が作業 {procedure} のために停止させており、{time}からステップ「{step}」にあります</translation>
+    </message>
+    <message>
+        <source>Changes the variables of Compose back. A copy of the file stays.</source>
+        <translation>Compose の変数を元に戻します。ファイルのコピーは残ります。</translation>
     </message>
 </context>
 <context>
@@ -23716,6 +23880,26 @@ no response: サービスの停止かディスク満杯です。rejecting: リ�
     <message>
         <source>Export the plan</source>
         <translation>計画のエクスポート</translation>
+    </message>
+    <message>
+        <source>Reading the hosts…</source>
+        <translation>ホストを読み取っています…</translation>
+    </message>
+    <message>
+        <source>sudo did not accept the password for %1.</source>
+        <translation>%1 のパスワードは sudo に拒否されました。</translation>
+    </message>
+    <message>
+        <source>To read the installation, sudo needs a password for %1.</source>
+        <translation>インストール状況を読み取るには、%1 の sudo パスワードが必要です。</translation>
+    </message>
+    <message>
+        <source>Rollcall runs nothing on a host that it has not read. Enter the password, or export the plan and follow it by hand.</source>
+        <translation>Rollcall は、読み取っていないホストでは何も実行しません。パスワードを入力するか、計画をエクスポートして手動で進めてください。</translation>
+    </message>
+    <message>
+        <source>Enter the Password…</source>
+        <translation>パスワードを入力…</translation>
     </message>
 </context>
 <context>

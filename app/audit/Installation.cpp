@@ -6,6 +6,7 @@
 
 #include <QRegularExpression>
 #include <algorithm>
+#include <utility>
 
 namespace rollcall {
 
@@ -14,6 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::size_t MostServers = 64;
+constexpr std::size_t MostPaths = 256;
 
 /// Empty unless all of it is a name. These values become parts of commands and of the cluster file.
 QString nameIn(const QString &text)
@@ -67,14 +69,50 @@ bool takeFiles(Installation &seen, const QString &key, const QString &value)
         {u"configFile"_s, &Installation::configFile},           {u"configFolder"_s, &Installation::configFolder},
         {u"dataFolder"_s, &Installation::dataFolder},           {u"pluginFolder"_s, &Installation::pluginFolder},
         {u"webPluginFolder"_s, &Installation::webPluginFolder}, {u"workFolder"_s, &Installation::workFolder}};
-    if (Paths.contains(key))
+    // The first of each counts, because 0.6 printed a variable and then the value that it overrides.
+    static const QMap<QString, QString Installation::*> Settings{{u"store"_s, &Installation::fileStore},
+                                                                 {u"dataSetting"_s, &Installation::dataSetting},
+                                                                 {u"uploads"_s, &Installation::dataSetting},
+                                                                 {u"plugins"_s, &Installation::pluginSetting},
+                                                                 {u"webPlugins"_s, &Installation::webPluginSetting}};
+    if (Paths.contains(key)) {
         seen.*Paths[key] = value.startsWith(u'/') ? value : QString();
-    else if (key == "store"_L1)
-        seen.fileStore = nameIn(value);
-    else if (key == "dataSetting"_L1)
-        seen.dataSetting = value;
-    else
+    } else if (Settings.contains(key)) {
+        if (QString &setting = seen.*Settings[key]; setting.isEmpty())
+            setting = key == "store"_L1 ? nameIn(value) : value;
+    } else if (key == "used"_L1) {
+        const QStringList parts = value.split(u'|');
+        if (parts.size() == 3 && parts[1].startsWith(u'/') && seen.used.size() < MostPaths)
+            seen.used.push_back({nameIn(parts[0]), parts[1], parts[2]});
+    } else if (key == "stranger"_L1) {
+        if (value.startsWith(u'/') && std::cmp_less(seen.strangers.size(), MostPaths))
+            seen.strangers << value;
+    } else {
         return false;
+    }
+    return true;
+}
+
+/// The lines about the database.
+bool takeDatabase(Installation &seen, const QString &key, const QString &value)
+{
+    const QStringList parts = value.split(u'|');
+    if (key == "database"_L1 || key == "configured"_L1) {
+        if (key == "configured"_L1 && !seen.databaseName.isEmpty()) // of 0.6; the running server's comes first
+            return true;
+        seen.databaseHost = nameIn(parts.value(0));
+        seen.databaseName = nameIn(parts.value(1));
+        seen.databasePort = parts.value(2).toUShort();
+    } else if (key == "postgres"_L1) {
+        seen.postgres = versionIn(parts.value(0));
+        seen.databaseMiB = sizeIn(parts.value(1));
+    } else if (key == "archive"_L1) {
+        seen.archivesWal = value == "on"_L1 || value == "always"_L1;
+    } else if (key == "otherDatabases"_L1) {
+        seen.otherDatabases = value.split(u' ', Qt::SkipEmptyParts);
+    } else {
+        return false;
+    }
     return true;
 }
 
@@ -175,16 +213,9 @@ bool Installation::take(const QString &line)
         addContainer(*containers, parts);
     } else if (key == "config"_L1) {
         isConfigInDatabase = value == "database"_L1;
-    } else if (key == "database"_L1) {
-        databaseHost = nameIn(parts.value(0));
-        databaseName = nameIn(parts.value(1));
-        databasePort = parts.value(2).toUShort();
-    } else if (key == "postgres"_L1) {
-        postgres = versionIn(parts.value(0));
-        databaseMiB = sizeIn(parts.value(1));
     } else {
         return key == "servers"_L1 || takePlace(*this, key, value) || takeFiles(*this, key, value) ||
-               takeTools(*this, key, value);
+               takeTools(*this, key, value) || takeDatabase(*this, key, value);
     }
     return true;
 }

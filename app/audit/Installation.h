@@ -51,6 +51,14 @@ struct Installation
         QString folder;
         bool operator==(const Cluster &) const = default;
     };
+    /// A folder or file that the server uses, and that exists.
+    struct Place
+    {
+        QString kind; ///< `dataFolder`, `configFile`, `logs`; `file` if another setting names it
+        QString path; ///< as it is named
+        QString real; ///< with links resolved
+        bool operator==(const Place &) const = default;
+    };
     struct Backup
     {
         QString folder;
@@ -76,15 +84,21 @@ struct Installation
     int databasePort = 0;
     QString postgres; ///< its version; only known if it runs on this host
     std::optional<qint64> databaseMiB;
+    bool archivesWal = false;
+    QStringList otherDatabases; ///< of that server, to which somebody is connected
     // These five are the host's paths with links resolved, also under Compose.
     QString configFile;   ///< the one in use; empty if the configuration is in the database
     QString configFolder; ///< the installation's own `config`
     QString dataFolder;
     QString pluginFolder;
     QString webPluginFolder;
-    QString fileStore;   ///< `FileSettings.DriverName`
-    QString dataSetting; ///< `FileSettings.Directory` as it is written
-    QString workFolder;  ///< as the server sees it; relative folders begin there
+    QString fileStore;     ///< `FileSettings.DriverName`
+    QString dataSetting;   ///< `FileSettings.Directory` as it is written
+    QString pluginSetting; ///< likewise; only the script of 0.6 printed this and the next
+    QString webPluginSetting;
+    QString workFolder; ///< as the server sees it; relative folders begin there
+    std::vector<Place> used;
+    QStringList strangers; ///< paths that are not the program's, but lie where an upgrade replaces it
     std::vector<Mount> mounts;
     std::vector<Mount> plannedMounts; ///< what Compose would make from its files now
     QString composeProject;           ///< the one that commands reach with the cluster file's keys

@@ -25,6 +25,8 @@ QString keptSection(const QString &heading, const CleanUp &list, IsMeant isMeant
         for (const CleanUp::Item::Place &place : item.places)
             text += u"    %1: %2%3\n"_s.arg(Wording::plain(place.host, 64),
                                             place.isFolder() ? QString() : u"the database "_s, place.path);
+        if (item.need.isEmpty() && !item.doubt.isEmpty())
+            text += u"    %1\n"_s.arg(QString(item.doubt).replace(u'\n', u"\n      "_s));
     }
     return text.isEmpty() ? text : QString(heading + u'\n' + text + u'\n');
 }
@@ -82,6 +84,7 @@ void addKeptJson(QJsonObject &plan, const CleanUp &list)
                                  {u"bytes"_s, item.bytes > 0 ? QJsonValue(item.bytes) : QJsonValue()},
                                  {u"places"_s, places},
                                  {u"loss"_s, item.loss},
+                                 {u"unlisted"_s, item.doubt.isEmpty() ? QJsonValue() : QJsonValue(item.doubt)},
                                  {u"needed"_s, isOffered(item) ? QJsonValue() : QJsonValue(item.need)}});
     }
     QJsonArray unread;

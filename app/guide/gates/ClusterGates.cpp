@@ -238,7 +238,7 @@ static std::optional<NodeResult> hasWantedSettings(const GateContext &context, c
     if (!areAllSeen)
         return std::nullopt;
     return NodeResult{Verdict::Holds,
-                      QT_TRANSLATE_NOOP("Wording", "The new values are in force on {nodes}."),
+                      QT_TRANSLATE_NOOP("Wording", "The wanted values are in force on {nodes}."),
                       nullptr,
                       {},
                       config.at};

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whether a backup, a restore or a database's upgrade has left the site whole.
+// Whether a procedure has left the site whole.
 #include "guide/gates/DataProofs.h"
 
 #include <QRegularExpression>
@@ -11,17 +11,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A script's results. Numbers are kept as numbers, and the last of a name counts.
-QJsonObject printedFigures(const QStringList &lines)
+/// A script's results. Numbers are kept as numbers, and the last of a name counts unless they are added up.
+QJsonObject printedFigures(const QStringList &lines, bool addsUp)
 {
     static const QRegularExpression Figure(uR"(\A\s*([a-z]\w{0,31})=(?:(\d{1,15})|([a-z]{1,8}))\s*\z)"_s);
     constexpr qsizetype Most = 32;
+    constexpr qint64 Largest = qint64{1} << 60;
     QJsonObject figures;
     for (const QString &line : lines) {
         const QRegularExpressionMatch match = Figure.match(line);
-        if (match.hasMatch() && figures.size() < Most)
-            figures.insert(match.captured(1), !match.captured(2).isEmpty() ? QJsonValue(match.captured(2).toLongLong())
-                                                                           : QJsonValue(match.captured(3)));
+        if (!match.hasMatch() || figures.size() >= Most)
+            continue;
+        const qint64 earlier = addsUp ? std::min(figures.value(match.captured(1)).toInteger(), Largest) : 0;
+        figures.insert(match.captured(1), !match.captured(2).isEmpty()
+                                              ? QJsonValue(earlier + match.captured(2).toLongLong())
+                                              : QJsonValue(match.captured(3)));
     }
     return figures;
 }
@@ -29,7 +33,7 @@ QJsonObject printedFigures(const QStringList &lines)
 class FigureJudge
 {
 public:
-    explicit FigureJudge(const QStringList &lines) : m_figures(printedFigures(lines)) {}
+    FigureJudge(const QStringList &lines, bool addsUp) : m_figures(printedFigures(lines, addsUp)) {}
 
     ProofResult uploads(ProofKind kind, bool areExpected)
     {
@@ -104,6 +108,38 @@ public:
                     QT_TRANSLATE_NOOP("Wording", "The database accepts writes. Connections to it: {connections}."));
     }
 
+    /// Each host prints one of `changed`, `unchanged` and `unchecked`.
+    ProofResult census()
+    {
+        m_figures.insert(u"found", number(u"sampled") - number(u"gone"));
+        if (has(u"changed"))
+            return says(
+                false,
+                QT_TRANSLATE_NOOP(
+                    "Wording", "The site's files are not where they were before the change. The output says which."));
+        if (has(u"unchecked"))
+            return says(true, QT_TRANSLATE_NOOP(
+                                  "Wording",
+                                  "The site's files were not checked, because nothing was noted before the change."));
+        if (!has(u"unchanged") || !has(u"places"))
+            return incomplete();
+        if (number(u"unsure") > 0)
+            return says(true, QT_TRANSLATE_NOOP("Wording",
+                                                "Warning: only {found} of {sampled} sampled uploads are still there, "
+                                                "and it could not be checked whether users deleted the rest."));
+        if (number(u"sampled") == 0)
+            return says(true, QT_TRANSLATE_NOOP(
+                                  "Wording",
+                                  "The site's folders and files are in place ({places}). No uploads were compared."));
+        return says(true,
+                    number(u"gone") > 0
+                        ? QT_TRANSLATE_NOOP("Wording",
+                                            "The site's folders and files are in place ({places}), and so are {found} "
+                                            "of {sampled} sampled uploads. The database no longer names the rest.")
+                        : QT_TRANSLATE_NOOP("Wording", "The site's folders and files are in place ({places}), and so "
+                                                       "are {found} of {sampled} sampled uploads."));
+    }
+
 private:
     bool has(QStringView name) const { return m_figures.value(name).isDouble(); }
     qint64 number(QStringView name) const { return m_figures.value(name).toInteger(); }
@@ -133,7 +169,9 @@ bool isOfFigures(ProofKind kind)
 
 ProofResult judgeFigures(ProofKind kind, const QStringList &lines, const QString &expected)
 {
-    FigureJudge judge(lines);
+    FigureJudge judge(lines, kind == ProofKind::Census);
+    if (kind == ProofKind::Census)
+        return judge.census();
     return kind == ProofKind::SavedUploads   ? judge.backup(expected != "no"_L1)
            : kind == ProofKind::DatabaseCopy ? judge.copy(expected)
            : kind == ProofKind::Connection   ? judge.connection()

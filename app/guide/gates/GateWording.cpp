@@ -24,7 +24,7 @@ const char *conditionName(const Gate &gate)
     case GateKind::SameConfiguration:
         return QT_TRANSLATE_NOOP("Wording", "Same configuration");
     case GateKind::ConfigurationChanged:
-        return QT_TRANSLATE_NOOP("Wording", "New configuration in use");
+        return QT_TRANSLATE_NOOP("Wording", "Wanted configuration in use");
     case GateKind::Migrations:
         return QT_TRANSLATE_NOOP("Wording", "Database migrated");
     case GateKind::BackgroundMigrations:

@@ -30,7 +30,7 @@ struct Row
     ProofKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 15> rows{{
+constexpr std::array<Row, 16> rows{{
     {ProofKind::DatabaseBackup, "database-backup"_L1},
     {ProofKind::MysqlBackup, "mysql-backup"_L1},
     {ProofKind::Checksum, "checksum"_L1},
@@ -46,6 +46,7 @@ constexpr std::array<Row, 15> rows{{
     {ProofKind::RestoredUploads, "restored-uploads"_L1},
     {ProofKind::DatabaseCopy, "database-copy"_L1},
     {ProofKind::Connection, "connection"_L1},
+    {ProofKind::Census, "census"_L1},
 }};
 
 ProofResult bad(const char *text, QJsonObject values = {})
@@ -188,8 +189,11 @@ ProofResult judgePostgres(const QStringList &lines, const QString &least)
 
 ProofResult judgeLosses(const QStringList &lines)
 {
-    const QString found =
-        capturedIn(lines, uR"(^\s*Not in the backup: (unknown|posts=\d+ files=\d+ accounts=\d+)\s*$)"_s).value(0);
+    const auto after = [&lines](const QString &label) {
+        return capturedIn(lines, uR"(^\s*%1: (unknown|posts=\d+ files=\d+ accounts=\d+)\s*$)"_s.arg(label)).value(0);
+    };
+    const QString sinceSwitch = after(u"Since the switch"_s);
+    const QString found = sinceSwitch.isEmpty() ? after(u"Not in the backup"_s) : sinceSwitch;
     if (found.isEmpty())
         return bad(QT_TRANSLATE_NOOP("Wording", "No line of this output shows how much is missing from the backup."));
     if (found == "unknown"_L1)
@@ -202,7 +206,11 @@ ProofResult judgeLosses(const QStringList &lines)
             .toJson();
     };
     return good(
-        QT_TRANSLATE_NOOP("Wording", "Users lose what is not in the backup: so far {posts}, {files} and {accounts}."),
+        sinceSwitch.isEmpty()
+            ? QT_TRANSLATE_NOOP("Wording",
+                                "Users lose what is not in the backup: so far {posts}, {files} and {accounts}.")
+            : QT_TRANSLATE_NOOP("Wording",
+                                "Users lose what they wrote since the switch: so far {posts}, {files} and {accounts}."),
         {{u"posts"_s, counted(0, QT_TRANSLATE_N_NOOP("Wording", "{count} post"), "{count} posts")},
          {u"files"_s, counted(1, QT_TRANSLATE_N_NOOP("Wording", "{count} upload"), "{count} uploads")},
          {u"accounts"_s, counted(2, QT_TRANSLATE_N_NOOP("Wording", "{count} account"), "{count} accounts")}});

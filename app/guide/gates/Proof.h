@@ -19,7 +19,7 @@ enum class ProofKind {
     MysqlBackup,      ///< the comments of a dump by `mysqldump`
     Checkpoint,       ///< `pg_controldata` of a stopped server
     PostgresVersion,  ///< as the server or its program prints it; `expected` is the least that will do
-    Losses,           ///< how much of the present database is not in a backup
+    Losses,           ///< how much of the present database is not in a backup, or was written since a switch
     BackupVersion,    ///< a manifest, for a restore; `expected` is from restoreTargetOf()
     Output, ///< of any command. It has each line of `expected`; after a `!` stands what no line may begin with
     // The rest judge figures; see DataProofs.h.
@@ -28,6 +28,7 @@ enum class ProofKind {
     RestoredUploads, ///< the same after the switch
     DatabaseCopy,    ///< `expected` is the major version of PostgreSQL
     Connection,      ///< the product uses this database, which takes a write
+    Census,          ///< the site's places and sampled uploads, against those before the change
 };
 QString proofKindName(ProofKind kind); ///< `database-backup`
 std::optional<ProofKind> proofKindFromName(QStringView name);

@@ -34,6 +34,9 @@ std::pair<const char *, const char *> keptWordsOf(const KeptItem &item)
     if (kind == "restored"_L1)
         return {QT_TRANSLATE_NOOP("Wording", "The data of a restore that was aborted or rolled back"),
                 QT_TRANSLATE_NOOP("Wording", "Without it, whatever users wrote before that rollback is lost.")};
+    if (kind == "settings"_L1)
+        return {QT_TRANSLATE_NOOP("Wording", "The settings from before a change"),
+                QT_TRANSLATE_NOOP("Wording", "Without it, that change cannot be rolled back.")};
     if (kind == "program"_L1)
         return {QT_TRANSLATE_NOOP("Wording", "The program set aside by an upgrade"),
                 QT_TRANSLATE_NOOP("Wording", "Without it, the upgrade from {from} to {to} cannot be rolled back.")};
@@ -51,6 +54,9 @@ const char *sentenceOfNeed(const QString &need)
         return QT_TRANSLATE_NOOP("Wording", "Rollcall always keeps the newest full backup.");
     if (need == "unfinished"_L1)
         return QT_TRANSLATE_NOOP("Wording", "A switch was left half done, and needs it.");
+    if (need == "uploads"_L1)
+        return QT_TRANSLATE_NOOP("Wording", "It holds uploads that are missing from the site's folder on {host}. Copy "
+                                            "them back first.");
     if (need == "locked"_L1)
         return QT_TRANSLATE_NOOP(
             "Wording", "A procedure has locked {host}, or holds its server stopped. Finish or abort that first.");
@@ -126,6 +132,17 @@ private:
         item->places.push_back({host, place.path});
         if (!place.need.isEmpty())
             hold(*item, place.need, host);
+        if (place.isUnlisted)
+            addDoubt(*item, place, host);
+    }
+
+    void addDoubt(KeptItem &item, const KeptList::Place &place, const QString &host) const
+    {
+        if (item.doubt.isEmpty())
+            item.doubt = m_phrases.text({QT_TRANSLATE_NOOP(
+                "Wording", "Rollcall has no list of this, so look at what it holds before you delete it.")});
+        if (!place.content.isEmpty())
+            item.doubt += u"\n%1: %2: %3"_s.arg(Wording::plain(host, 64), place.path, place.content.join(u", "_s));
     }
 
     void hold(KeptItem &item, const QString &need, const QString &host) const
@@ -152,6 +169,7 @@ Result<void> chooseItems(CleanUp &list, const QStringList &names, ProcedureReque
     for (KeptItem &item : list.items)
         item.isChosen = names.contains(item.name);
     double bytes = 0;
+    QStringList unlisted;
     for (const QString &name : names) {
         const auto item = std::ranges::find(list.items, name, &KeptItem::name);
         if (item == list.items.end())
@@ -159,6 +177,8 @@ Result<void> chooseItems(CleanUp &list, const QStringList &names, ProcedureReque
         if (!item->need.isEmpty())
             return Error{u"procedure.value"_s, name + u": "_s + item->need};
         bytes += double(item->bytes);
+        if (!item->doubt.isEmpty())
+            unlisted << name;
         for (const KeptItem::Place &place : item->places) {
             QString &has = stage.values[place.host == "database"_L1 ? u"databaseHasChosen"_s
                                                                     : QString(place.host + u".hasChosen"_s)];
@@ -167,6 +187,7 @@ Result<void> chooseItems(CleanUp &list, const QStringList &names, ProcedureReque
         }
     }
     stage.values.insert(CleanUp::ChosenKey, names.join(u' '));
+    stage.values.insert(u"unlistedItems"_s, unlisted.join(u' '));
     stage.values.insert(u"keptSize"_s, CleanUp::sizeText(qint64(std::min(bytes, 1e18))));
     return {};
 }

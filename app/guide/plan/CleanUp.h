@@ -29,8 +29,9 @@ struct CleanUp
         qint64 bytes = 0; ///< 0 if it was not measured
         std::vector<Place> places = {};
         QString title = {};
-        QString loss = {}; ///< the way back that ends with it
-        QString need = {}; ///< why it must stay; empty if it is offered
+        QString loss = {};  ///< the way back that ends with it
+        QString need = {};  ///< why it must stay; empty if it is offered
+        QString doubt = {}; ///< what is in it that Rollcall has no list of; it is then asked for on its own
         bool isChosen = false;
     };
 

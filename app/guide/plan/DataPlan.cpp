@@ -126,12 +126,16 @@ DataPlan::Values DataPlan::folderValues(const InstallSettings &install, const In
         if (!shown.isEmpty() || !derived.isEmpty())
             values.insert(name, shown.isEmpty() ? derived : shown);
     };
-    const QString uploads = m_facts.value(u"FileSettings.Directory"_s);
+    const auto setting = [this](const QString &key, const QString &onHost, const QString &usual) {
+        return m_facts.value(key, onHost.isEmpty() ? usual : onHost);
+    };
+    const QString uploads = setting(u"FileSettings.Directory"_s, seen.dataSetting, {});
     place(u"configFolder"_s, seen.configFolder, install.path + u"/config"_s);
     place(u"dataFolder"_s, seen.dataFolder, uploads.isEmpty() ? u"data"_s : uploads);
-    place(u"pluginFolder"_s, seen.pluginFolder, m_facts.value(u"PluginSettings.Directory"_s, u"plugins"_s));
+    place(u"pluginFolder"_s, seen.pluginFolder,
+          setting(u"PluginSettings.Directory"_s, seen.pluginSetting, u"plugins"_s));
     place(u"webPluginFolder"_s, seen.webPluginFolder,
-          m_facts.value(u"PluginSettings.ClientDirectory"_s, u"client/plugins"_s));
+          setting(u"PluginSettings.ClientDirectory"_s, seen.webPluginSetting, u"client/plugins"_s));
     const QString driver = m_facts.value(u"FileSettings.DriverName"_s, seen.fileStore);
     const bool isLocal = driver.isEmpty() || driver == "local"_L1;
     const bool isDisputed = !uploads.isEmpty() && !seen.dataSetting.isEmpty() &&
@@ -270,15 +274,19 @@ Result<void> DataPlan::complete(Preparation &made, const QString &wantedPostgres
     Values &own = made.stage.values;
     const int to = wantedPostgres.isEmpty() ? advisedPostgres() : wantedPostgres.toInt();
     const auto refuse = [&](const QString &why) {
-        const PlanReason reason{
-            CannotCopy,
-            Refusal,
-            {{u"obstacle"_s, why}, {u"from"_s, QString::number(postgres())}, {u"to"_s, QString::number(to)}}};
+        const PlanReason reason{CannotCopy,
+                                Refusal,
+                                {{u"obstacle"_s, why},
+                                 {u"databases"_s, m_seen.otherDatabases.join(u", "_s)},
+                                 {u"from"_s, QString::number(postgres())},
+                                 {u"to"_s, QString::number(to)}}};
         addReason(made.plan, reason);
         return Error{reason.code(), PlanWording(wording).reason(reason)};
     };
     if (const QString why = kind.isDatabaseUpgrade() ? obstacleOfUpgrade(to) : obstacleOfSite(); !why.isEmpty())
         return refuse(why);
+    if (kind.isDatabaseUpgrade() && (m_seen.archivesWal || !m_seen.otherDatabases.isEmpty()))
+        return refuse(m_seen.archivesWal ? u"archive"_s : u"other-users"_s);
     for (const QString &name : {u"backup"_s, u"backupFolder"_s}) {
         if (own.contains(name))
             own[name] = QDir::cleanPath(own[name]);
@@ -372,6 +380,11 @@ void DataPlan::addBackupValues(ProcedureRequest &stage) const
     }
     values.insert(stage.values);
     stage.values = values;
+}
+
+void DataPlan::nameSavedSettings(ProcedureRequest &stage) const
+{
+    stage.values.insert({{u"stamp"_s, stamp()}, {u"copyMark"_s, u"rollcall-%1-"_s.arg(stamp())}});
 }
 
 void DataPlan::offerDatabaseUpgrade(Plan &plan) const

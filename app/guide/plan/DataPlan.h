@@ -20,6 +20,8 @@ public:
     Result<void> complete(Preparation &made, const QString &wantedPostgres, const Wording &wording) const;
     /// For a procedure that begins with a backup of its own.
     void addBackupValues(ProcedureRequest &stage) const;
+    /// For a change of settings, so that its copies are no other change's.
+    void nameSavedSettings(ProcedureRequest &stage) const;
     /// Makes the database's upgrade the first stage of a plan that needs a newer PostgreSQL, or says why it cannot be.
     void offerDatabaseUpgrade(Plan &plan) const;
     /// The values that say where the folders and the database are.

@@ -17,12 +17,13 @@ namespace {
 
 constexpr qsizetype LongestList = qsizetype{4} * 1024 * 1024;
 constexpr qsizetype LongestKeptPath = 400;
+constexpr qsizetype MostContent = 24;
 
 std::optional<KeptList::Place> keptPlaceIn(const QString &line)
 {
     static const QRegularExpression Form(
-        uR"(\A((?:backup|before|restored|program|postgresql)-[A-Za-z0-9._-]{1,150})\|(\d{8}T\d{6}Z))"
-        uR"(\|(free|used|newest|unfinished)\|(\d{1,13})\|(.+)\z)"_s);
+        uR"(\A((?:backup|before|restored|program|postgresql|settings)-[A-Za-z0-9._-]{1,150})\|(\d{8}T\d{6}Z))"
+        uR"(\|(free|unlisted|used|newest|unfinished|uploads)\|(\d{1,13})\|(.+)\z)"_s);
     const QRegularExpressionMatch match = Form.match(line);
     if (!match.hasMatch())
         return std::nullopt;
@@ -31,8 +32,14 @@ std::optional<KeptList::Place> keptPlaceIn(const QString &line)
         QDateTime::fromString(u"%1-%2-%3:%4:%5"_s.arg(stamp.first(4), stamp.sliced(4, 2), stamp.sliced(6, 5),
                                                       stamp.sliced(11, 2), stamp.sliced(13)),
                               Qt::ISODate);
-    return KeptList::Place{match.captured(1), madeAt, match.captured(3).remove(u"free"_s),
-                           match.captured(4).toLongLong(), plainText(match.captured(5), LongestKeptPath)};
+    const QString need = match.captured(3);
+    const bool isUnlisted = need == "unlisted"_L1;
+    return KeptList::Place{match.captured(1),
+                           madeAt,
+                           isUnlisted || need == "free"_L1 ? QString() : need,
+                           match.captured(4).toLongLong(),
+                           plainText(match.captured(5), LongestKeptPath),
+                           isUnlisted};
 }
 
 /// Returns false if the line is damaged. It may have been the one that says that something is needed.
@@ -40,6 +47,8 @@ bool takeKeptLine(KeptList::Host &host, const QString &key, const QString &value
 {
     host.isLocked |= key == "Kept.locked"_L1;
     host.hasListedDatabases |= key == "Kept.databases"_L1;
+    if (key == "Kept.holds"_L1 && !host.places.empty() && host.places.back().content.size() < MostContent)
+        host.places.back().content << plainText(value, LongestKeptPath);
     if (key != "Kept.item"_L1)
         return true;
     const std::optional<KeptList::Place> place = keptPlaceIn(value);

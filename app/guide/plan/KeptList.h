@@ -17,9 +17,11 @@ public:
     {
         QString item; ///< its name in the list; one item may have several places
         QDateTime madeAt;
-        QString need;   ///< `used`, `newest` or `unfinished`; empty if it may be deleted
-        qint64 kiB = 0; ///< not measured for what is in use
-        QString path;   ///< of a folder, or the name of a database
+        QString need;             ///< `used`, `newest`, `unfinished` or `uploads`; empty if it may be deleted
+        qint64 kiB = 0;           ///< not measured for what is in use
+        QString path;             ///< of a folder, or the name of a database
+        bool isUnlisted = false;  ///< it may hold what no run of this site has put there
+        QStringList content = {}; ///< the gist of that
     };
     struct Host
     {

@@ -113,6 +113,8 @@ QString PlanReason::code() const
         return u"plan.no_verdict"_s;
     case Kind::LittleRoom:
         return u"plan.little_room"_s;
+    case Kind::InTheWay:
+        return u"plan.in_the_way"_s;
     case Kind::CannotCopy:
         return u"plan.cannot_copy"_s;
     case Kind::Extent:

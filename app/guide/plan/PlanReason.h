@@ -68,6 +68,7 @@ struct PlanReason
         OtherDatabase,
         InstallationUnread,
         LittleRoom,
+        InTheWay,   ///< of the program's replacement, although it is not the program's
         CannotCopy, ///< this site's data; `obstacle` says why
         Extent,     ///< what a backup, a restore or a database's upgrade covers
         NoRoot,     ///< sudo is refused, or does not reach the Docker engine
@@ -94,7 +95,7 @@ struct PlanReason
     bool isAnnouncement() const
     {
         return kind == Kind::Downtime || kind == Kind::AppsReload || kind == Kind::Repair || kind == Kind::Extent ||
-               kind == Kind::PluginLost || kind == Kind::StopWaits || kind == Kind::NoVerdict;
+               kind == Kind::PluginLost || kind == Kind::StopWaits || kind == Kind::NoVerdict || kind == Kind::InTheWay;
     }
     bool operator==(const PlanReason &) const = default;
 };

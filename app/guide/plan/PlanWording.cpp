@@ -29,6 +29,23 @@ const char *sentenceOfMismatch(const QString &what)
     return QT_TRANSLATE_NOOP("Wording", "The installation on {node} is not the one that the cluster file describes.");
 }
 
+const char *sentenceOfWay(const PlanReason &reason)
+{
+    const bool isPackage = reason.values.value(u"install"_s) == "package"_L1;
+    if (reason.weight == PlanReason::Weight::Refusal)
+        return isPackage
+                   ? QT_TRANSLATE_NOOP("Wording", "{node} uses {paths}, which Mattermost's package deletes when it is "
+                                                  "upgraded. Move that out of {folder}, and name its new place in the "
+                                                  "settings. For a link, name where it leads, and remove the link.")
+                   : QT_TRANSLATE_NOOP("Wording", "{node} uses {paths}, which the upgrade would move away with "
+                                                  "the old program. Move that out of {folder}, and name its new "
+                                                  "place in the settings.");
+    return isPackage ? QT_TRANSLATE_NOOP("Wording", "Mattermost's package deletes {paths} on {node}. Rollcall sets "
+                                                    "that aside, and puts it back once the package is installed.")
+                     : QT_TRANSLATE_NOOP("Wording", "On {node}, the upgrade moves {paths} away with the old program. "
+                                                    "It is kept there, and no setting of the server names it.");
+}
+
 /// The words are those of DataPlan.
 const char *sentenceOfObstacle(const QString &word)
 {
@@ -58,6 +75,12 @@ const char *sentenceOfObstacle(const QString &word)
         {u"not-debian"_s,
          QT_TRANSLATE_NOOP("Wording", "These steps need the PostgreSQL tools of Debian or Ubuntu, and this host has "
                                       "none. Follow Mattermost's page “Upgrade PostgreSQL” instead.")},
+        {u"archive"_s,
+         QT_TRANSLATE_NOOP("Wording", "PostgreSQL archives its WAL, and the new server would write into the same "
+                                      "archive. Turn archive_mode off, upgrade, and then give it a new archive.")},
+        {u"other-users"_s,
+         QT_TRANSLATE_NOOP("Wording", "Other programs are connected to {databases} on the same server. A write of "
+                                      "theirs would fail the copy after Mattermost has stopped. Stop them first.")},
         {u"shared-folder"_s,
          QT_TRANSLATE_NOOP("Wording", "A restore replaces whole folders, so the configuration, the uploads and the "
                                       "plugins each need a separate one. Move them, or restore only database.dump.")},
@@ -243,6 +266,9 @@ const char *sentenceOf(const PlanReason &reason)
         return QT_TRANSLATE_NOOP("Wording", "Starting a new version before its migrations would empty the database. "
                                             "Stop all nodes, make a backup and migrate by hand.");
     case Kind::CannotStart:
+        if (reason.values.value(u"state"_s) == "disabled"_L1)
+            return QT_TRANSLATE_NOOP("Wording", "The service on {node} is not enabled, so it would not start after the "
+                                                "reboot. Enable it first: sudo systemctl enable {service}");
         return reason.values.value(u"state"_s) == "masked"_L1
                    ? QT_TRANSLATE_NOOP("Wording", "The service on {node} is masked, so it could not be started again. "
                                                   "Unmask it first: sudo systemctl unmask {service}")
@@ -295,20 +321,23 @@ const char *sentenceOf(const PlanReason &reason)
                                      "usual name. If yours has another, set database.name in the cluster file.");
         return QT_TRANSLATE_NOOP("Wording",
                                  "Rollcall has not read the installation on {nodes}, which needs ssh or pasted output. "
-                                 "The steps follow the cluster file, and check it before anything stops.");
+                                 "The steps follow the cluster file, and check it before anything stops. The site's "
+                                 "uploads are not compared afterwards.");
     case Kind::NoRoot:
         return reason.weight == PlanReason::Weight::Refusal
                    ? QT_TRANSLATE_NOOP(
                          "Wording",
                          "Docker on {node} is rootless. These steps use sudo, which would reach another engine.")
-                   : QT_TRANSLATE_NOOP("Wording",
-                                       "sudo on {node} does not work without a password. A run asks for it once.");
+                   : QT_TRANSLATE_NOOP("Wording", "sudo on {node} does not work without a password, so Rollcall has "
+                                                  "not read it. A run is refused.");
     case Kind::LittleRoom:
         return reason.values.value(u"path"_s).isEmpty()
                    ? QT_TRANSLATE_NOOP("Wording", "The dump may not fit: the database has {need} MB, and {free} MB are "
-                                                  "free in /var/backups on {node}.")
+                                                  "free in /var/backups on {node}. Up to 2 GB must stay free.")
                    : QT_TRANSLATE_NOOP("Wording", "The new version may not fit: the running one has {need} MB, and "
-                                                  "{free} MB are free in {path} on {node}.");
+                                                  "{free} MB are free in {path} on {node}. Up to 2 GB must stay free.");
+    case Kind::InTheWay:
+        return sentenceOfWay(reason);
     case Kind::CannotCopy:
         return sentenceOfObstacle(reason.values.value(u"obstacle"_s));
     case Kind::Extent:

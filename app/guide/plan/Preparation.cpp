@@ -432,6 +432,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     if ((choices.kind().isUpgrade() || choices.kind().change == ProcedureKind::Change::Members) &&
         rules.hasSteps(u"backup"_s))
         DataPlan(state, request.answers, input.facts).addBackupValues(made.stage);
+    if (choices.kind().isOfSettings())
+        DataPlan(state, request.answers, input.facts).nameSavedSettings(made.stage);
     if (const Result<void> complete = safe ? completeStage(made.stage, state) : safe; !complete) {
         if (choices.kind().copiesData())
             site.judgeServices(made.plan);

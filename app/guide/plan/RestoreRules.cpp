@@ -48,6 +48,11 @@ ProofResult judgeRestore(const UpgradeData &data, const std::optional<Version> &
                                                    "version; if that is a later one, read the upgrade notes."),
                       versions));
     versions.insert(u"to"_s, running->toString());
+    if (*running < *saved)
+        return {false, guideText(QT_TRANSLATE_NOOP("Wording", "The backup is from version {from}, which is later than "
+                                                              "this server's {to}. Upgrade the server first, or choose "
+                                                              "an earlier backup."),
+                                 versions)};
     facts.insert(u"SqlSettings.DriverName"_s, u"postgres"_s); // there are no other backups
     GuideText told = guideText(
         QT_TRANSLATE_NOOP("Wording", "The backup is from version {from}, and this server runs {to}."), versions);

@@ -5,6 +5,8 @@
 #include "audit/RunningInstall.h"
 #include "base/ShellQuoting.h"
 #include "cluster/Roles.h"
+#include "guide/plan/UsedPlaces.h"
+#include "guide/procedure/PlanValues.h"
 #include "health/model/Databases.h"
 
 #include <QJsonDocument>
@@ -112,8 +114,12 @@ void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const TargetSetti
 {
     if (steps.kind().change == ProcedureKind::Change::Members && !steps.kind().addsNode())
         return;
-    const QString load = host.unitFileState.startsWith("masked"_L1) ? u"masked"_s : host.loadState;
-    const bool isBroken = load == "masked"_L1 || load == "bad-setting"_L1 || load == "error"_L1 ||
+    const bool staysOff = steps.step(PlanTrait::Reboots) &&
+                          (host.unitFileState == "disabled"_L1 || host.unitFileState == "enabled-runtime"_L1);
+    const QString load = host.unitFileState.startsWith("masked"_L1) ? u"masked"_s
+                         : staysOff                                 ? u"disabled"_s
+                                                                    : host.loadState;
+    const bool isBroken = QStringList{u"masked"_s, u"disabled"_s, u"bad-setting"_s, u"error"_s}.contains(load) ||
                           (load == "not-found"_L1 && host.activeState == "active"_L1);
     if (isBroken &&
         std::ranges::any_of(steps.steps, [&node](const auto &step) { return step.worked.contains(node.name); }))
@@ -127,7 +133,8 @@ void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const TargetSetti
 void warnOfRoom(Plan &plan, const QString &node, const QString &path, std::optional<qint64> need,
                 std::optional<qint64> free)
 {
-    if (need && free && *free < *need)
+    constexpr qint64 ReserveMiB = 2048; // the most that `lib/room.sh` leaves free
+    if (need && free && *free < *need + ReserveMiB)
         addReason(plan, {PlanReason::Kind::LittleRoom,
                          PlanReason::Weight::Warning,
                          {{u"node"_s, node},
@@ -211,6 +218,13 @@ void Site::follow(ProcedureRequest &stage) const
         if (file.database.name.isEmpty())
             set({}, u"dbName"_s, seen.databaseName);
         stage.isConfigInDatabase |= seen.isConfigInDatabase && install.config.isEmpty();
+        const QString mark = QString::number(m_state.utc.toSecsSinceEpoch());
+        for (const auto &[name, value] : usedPlaces::censusValues(seen, mark).asKeyValueRange())
+            set(host.node->name, name, value);
+        const bool isReached = install.composeFiles.isEmpty() ? isDirect(seen) || seen.ownCluster()
+                                                              : !procedures::databaseServiceOf(file).isEmpty();
+        if (!seen.used.empty() && !seen.postgres.isEmpty() && isReached)
+            set(host.node->name, u"asksDatabase"_s, u"yes"_s);
     }
     const Host *host = databaseHost();
     if (!host || host->seen().databaseHost.isEmpty() || !file.ssh.database.isEmpty())
@@ -225,7 +239,8 @@ void Site::follow(ProcedureRequest &stage) const
 
 void Site::judgeDump(Plan &plan, const ProcedurePlan &steps, bool wasRead) const
 {
-    if (const Host *host = databaseHost(); host && steps.step(PlanTrait::BacksUp))
+    const bool dumps = steps.step(PlanTrait::BacksUp) || steps.kind().isBackup();
+    if (const Host *host = databaseHost(); host && dumps && !steps.request.values.contains(u"backupFolder"_s))
         warnOfRoom(plan, host->node->name, {}, host->seen().databaseMiB, host->seen().dumpRoomMiB);
     const QString &written = m_state.file->database.name;
     const auto named =
@@ -266,6 +281,8 @@ void Site::judge(Plan &plan, const ProcedurePlan &steps) const
             continue;
         if (node.install.kind == InstallKind::Docker ? !seen.containers : !seen.hasProgram.has_value())
             unread << node.name;
+        if (steps.kind().isUpgrade() && node.install.kind != InstallKind::Docker)
+            usedPlaces::judgeReplacement(plan, node.name, node.install.path, seen);
         if (const HostDisk *disk = host.facts->diskOf(node.install.path))
             warnOfRoom(plan, node.name, node.install.path, seen.programMiB, disk->freeMiB);
     }

@@ -1,14 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From templates to the steps of one cluster: whom each is about, and every value in its place.
-#include "base/ShellQuoting.h"
 #include "cluster/Operations.h"
-#include "cluster/Pods.h"
 #include "cluster/Roles.h"
-#include "guide/procedure/ApiRequest.h"
+#include "guide/procedure/CommandText.h"
 #include "guide/procedure/FirstStart.h"
 #include "guide/procedure/PlanValues.h"
-#include "guide/procedure/ScriptFiles.h"
 #include "guide/procedure/Templates.h"
 #include "guide/procedure/WantedSettings.h"
 
@@ -22,6 +19,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::size_t MostSteps = 20'000;
+// Steps that a book may have, and that no procedure names.
+constexpr QLatin1StringView TakeCensus("take-census"), CompareCensus("compare-census");
 
 class Filling
 {
@@ -58,7 +57,9 @@ public:
         }
         if (m_steps.empty() && m_request.kind().needsPeer)
             fault("procedure.node", u"%1 gets no users, or no other node could take them"_s.arg(m_request.node));
-        if (!m_request.undo.isEmpty())
+        if (m_request.undo.isEmpty())
+            addCensusAt(std::ranges::find_if(m_steps, &ProcedureStep::round) - m_steps.begin());
+        else
             turnBack(plan);
         if (m_fault)
             return *m_fault;
@@ -98,9 +99,36 @@ private:
                 fault("procedure.node", u"there are too many nodes for this"_s);
                 return;
             }
-            if (m_values->holds(m_book.steps.at(name).when, nodes.value(0, m_nodes.order.front())))
-                addStep(name, variantOf(name, nodes), nodes, isWork ? m_round : 0);
+            if (!m_values->holds(m_book.steps.at(name).when, nodes.value(0, m_nodes.order.front())))
+                continue;
+            addStep(name, variantOf(name, nodes), nodes, isWork ? m_round : 0);
+            if (m_effects[u"work"_s].size() < m_steps.back().worked.size() && m_request.undo.isEmpty())
+                addComparison(nodes, isWork ? m_round : 0);
         }
+    }
+
+    /// Nodes that are back from a stop are compared with their census, before anything else is changed or deleted.
+    void addComparison(const QStringList &nodes, int round)
+    {
+        QStringList counted = nodes.isEmpty() ? m_nodes.order : nodes;
+        counted.removeIf([this](const QString &node) {
+            return m_compared.contains(node) || m_values->value(u"censusMark"_s, node).isEmpty();
+        });
+        if (counted.isEmpty() || !m_book.steps.contains(CompareCensus))
+            return;
+        m_compared.unite({counted.begin(), counted.end()});
+        addStep(CompareCensus, m_book.steps.at(CompareCensus), nodes, round);
+    }
+
+    /// The census of all nodes that are compared later. `place` is the index of a step before which nothing is away.
+    void addCensusAt(qsizetype place)
+    {
+        if (m_compared.isEmpty())
+            return;
+        m_effects.clear();
+        addStep(TakeCensus, m_book.steps.at(TakeCensus), inOrder(m_compared), 0);
+        std::rotate(m_steps.begin() + place, m_steps.end() - 1, m_steps.end());
+        m_names.move(m_names.size() - 1, place);
     }
 
     const StepTemplate &variantOf(const QString &name, const QStringList &nodes) const
@@ -191,6 +219,9 @@ private:
             m_request.values.value(u"schema"_s, u"same"_s) != u"same" && m_book.steps.contains(u"schema"_s);
         if (asks)
             addStep(u"schema"_s, variantOf(u"schema"_s, {}), {}, 0);
+        if (m_book.steps.contains(u"count-since"_s))
+            addSteps({.steps = {u"count-since"_s, u"accept-going-back"_s}}, {});
+        const std::size_t looking = std::max<std::size_t>(m_steps.size(), beginsWithAll ? 1 : 0);
         for (const QString &id : m_request.undo) {
             const auto step = m_undo.find(id);
             if (step == m_undo.end())
@@ -201,10 +232,18 @@ private:
             m_steps.push_back(step->second);
             m_names.append(step->second.name());
         }
-        if ((asks || beginsWithAll) && m_steps.size() > 1) { // the nodes are still as the procedure left them
-            m_steps[0].drained = m_steps[1].drained;
-            m_steps[0].worked = m_steps[1].worked;
+        for (std::size_t i = 0; i < looking && looking < m_steps.size(); ++i) {
+            m_steps[i].drained = m_steps[looking].drained; // the nodes are still as the procedure left them
+            m_steps[i].worked = m_steps[looking].worked;
         }
+        QSet<QString> stopped;
+        for (const ProcedureStep &step : m_steps)
+            stopped.unite({step.worked.begin(), step.worked.end()});
+        if (!stopped.isEmpty())
+            addComparison(inOrder(stopped), 0);
+        // A procedure that did not end has left its own census, from before anything changed.
+        if (m_request.values.contains(FinishedKey))
+            addCensusAt(0);
         // A second attempt finds the schema migrated already, but still changes passwords.
         if ((asks || m_request.values.contains(u"hasLosses"_s)) && m_book.steps.contains(u"passwords"_s))
             addSteps({.steps = {u"passwords"_s}}, {});
@@ -454,79 +493,18 @@ private:
                 for (std::size_t i = 0; i < lines.size(); ++i) {
                     if (node != about.front() && !isOfNode(lines[i], each))
                         continue;
-                    const QString run = lines[i].script.isEmpty() ? filled(lines[i].run, each.isOptional, node)
-                                                                  : filledScript(lines[i], node);
-                    if (!run.isEmpty())
-                        byLine.insert({i, {hostOf(lines[i].on, node), run, text(each.title, nodes)}});
+                    const CommandText command(*m_values, m_file, m_nodes[node]);
+                    const Result<QString> run = command.of(lines[i]);
+                    if (run && !run.value().isEmpty())
+                        byLine.insert({i, {command.hostOf(lines[i].on), run.value(), text(each.title, nodes)}});
+                    else if (!run && !each.isOptional && !m_fault)
+                        m_fault = run.error();
                 }
             }
             for (const auto &[line, command] : byLine)
                 made.push_back(command);
         }
         return made;
-    }
-
-    QString hostOf(const QString &on, const QString &node) const
-    {
-        if (on == "node"_L1)
-            return node;
-        if (on == "api"_L1)
-            return api::hostOf(node);
-        if (on == "source"_L1)
-            return m_values->sourceFor(node);
-        if (on.endsWith("Primary"_L1))
-            return m_values->value(on, node);
-        if (on == "database"_L1)
-            return m_values->databaseHost();
-        return on == "here"_L1 ? QString() : on;
-    }
-
-    QString missingValue(const QString &name, const QString &node) const
-    {
-        if (m_values->proxy().values.contains(name))
-            return u"set proxy.kind to %1 and proxy.%2 in the cluster file"_s.arg(m_values->proxy().name, name);
-        if (name == "service"_L1)
-            return u"set install.service for %1 in the cluster file"_s.arg(node);
-        if (name == "proxyName"_L1 || name == "server"_L1 || name.startsWith("upstream"_L1))
-            return u"give %1 a proxyName of its own in the cluster file"_s.arg(node);
-        return u"a command needs {%1}, which is not known"_s.arg(name);
-    }
-
-    /// Empty: a value is missing.
-    QString filled(const QString &line, bool isOptional, const QString &node)
-    {
-        if (line == "{command}"_L1) // the user's own, which is no word of ours
-            return m_request.values.value(u"command"_s);
-        QString run = m_values->withSnippets(line, node);
-        if (const InstallSettings &install = m_nodes[node].install; run.contains("{asRoot}"_L1))
-            run.replace("{asRoot}"_L1, install.kind == InstallSettings::Kind::Docker
-                                           ? Operations::ofService(install).expanded(u"sudo {service.exec}"_s)
-                                           : u"sudo"_s);
-        run = withKubectl(withCompose(run, m_nodes[node].install), m_file);
-        for (const QString &name : placeholdersIn(run)) {
-            // Empty is a value for those that may be a part of a word; a missing one is null.
-            if (!m_values->value(name, node).isNull())
-                continue;
-            if (!isOptional)
-                fault("procedure.value", missingValue(name, node));
-            return {};
-        }
-        return filledCommand(run, [&](QStringView name) { return m_values->value(name.toString(), node); });
-    }
-
-    QString filledScript(const Operations::Line &command, const QString &node)
-    {
-        const QString run = scriptCommand(command.script, [&](const QString &name) {
-            const QString form = m_values->withSnippets(command.given.value(name, u'{' + name + u'}'), node);
-            for (const QString &needed : placeholdersIn(form)) {
-                if (m_values->value(needed, node).isNull())
-                    fault("procedure.value", missingValue(needed, node));
-            }
-            return m_values->filledText(form, node);
-        });
-        if (run.isEmpty())
-            fault("procedure.install", u"%1 has no form for this installation"_s.arg(command.script));
-        return run;
     }
 
     QString placesOf(QStringList nodes) const
@@ -568,6 +546,7 @@ private:
     std::set<QString> m_ids;
     std::map<QString, ProcedureStep> m_undo; ///< by the id of the step that each takes back
     QMap<QString, QSet<QString>> m_effects;  ///< `drain`, `work`, `mix`: the nodes that are in it
+    QSet<QString> m_compared;                ///< the nodes that a step compares with their census
     int m_round = 0;
     std::optional<Error> m_fault;
 };

@@ -38,6 +38,8 @@ public:
     /// The node on whose host the database is, or else `database`.
     QString databaseHost() const;
     const Operations &proxy() const;
+    /// What the user runs in a maintenance. No node has one of its own, since only this one is checked.
+    QString ownCommand() const { return m_request.values.value(QStringLiteral("command")); }
 
 private:
     QString ofNode(const QString &name, const TargetSettings &node) const;

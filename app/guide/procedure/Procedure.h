@@ -74,6 +74,8 @@ inline constexpr QLatin1StringView Revision("7");
 /// A value of a rollback's request: the id of the step that was given up halfway.
 inline constexpr QLatin1StringView UnfinishedKey("unfinished");
 
+/// A value of a rollback's request: `yes` if the procedure that it undoes had come to its end.
+inline constexpr QLatin1StringView FinishedKey("wasFinished");
 /// A value of a rollback's request: where the procedure that it undoes put its dump.
 inline constexpr QLatin1StringView DumpKey("madeDump");
 

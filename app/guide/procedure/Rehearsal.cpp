@@ -3,6 +3,7 @@
 #include "guide/procedure/Rehearsal.h"
 #include "guide/procedure/WantedSettings.h"
 
+#include <QRegularExpression>
 #include <array>
 
 namespace rollcall {
@@ -103,14 +104,18 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
     const bool installs = step.isByHand && step.isMixed && !step.commands.empty() &&
                           std::ranges::count(step.exit, GateKind::Version, &Gate::kind) > 0;
     const bool isOwnUpgrade = step.name().endsWith("own-work"_L1) && !plan.to.isEmpty();
+    const QMap<QString, QString> wanted = wantedsettings::of(plan.request);
+    static const QRegularExpression SetsBack(uR"(\Aundo-((edit|copy|apply|set)-config|reload|restart-kept)\z)"_s);
+    const bool setsBack = !wanted.isEmpty() && step.name().contains(SetsBack);
+    const bool isRunning = step.worked.isEmpty() || step.name() == "undo-restart-kept"_L1;
     const QString name = repairs                    ? u"repair"_s
+                         : setsBack                 ? (isRunning ? u"set-config"_s : u"edit-config"_s)
                          : installs || isOwnUpgrade ? u"package"_s
                                                     : step.name().replace("in-console"_L1, "plugin"_L1);
     const QString plugin = u"PluginSettings.PluginStates.%1.Enable"_s.arg(plan.request.values.value(u"plugin"_s));
     const QString version = plan.request.values.value(plan.isRollback() ? u"pgFrom"_s : u"pgTo"_s,
                                                       isOwnUpgrade && plan.isRollback() ? plan.request.from : plan.to);
     const QStringList nodes = step.nodes.isEmpty() || (installs && plan.isRollback()) ? plan.nodes : step.nodes;
-    const QMap<QString, QString> wanted = wantedsettings::of(plan.request);
     QStringList commands;
     for (const Row &row : Rows) {
         if (row.step != name)

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr auto WantedPrefix = "wanted:"_L1, ToSetKey = "valuesToSet"_L1;
+constexpr auto WantedPrefix = "wanted:"_L1, FormerPrefix = "former:"_L1, ToSetKey = "valuesToSet"_L1;
 constexpr qsizetype MostWanted = 20;
 
 /// The most that a word of a command may have.
@@ -80,6 +80,21 @@ Result<std::pair<QString, QJsonValue>> typedSetting(const QString &named, const 
                                              : QJsonValue(value.toLongLong()));
 }
 
+/// The value that all nodes have now, if a journal may hold it.
+std::optional<QString> commonValue(const QString &key, const ClusterState &state)
+{
+    QSet<QString> values;
+    for (const TargetStatePtr &node : state.targets) {
+        if (!node->settings.isNode() || !profileOf(node->settings.product).hasSettingsAudit)
+            continue;
+        if (!node->facts.config || !node->facts.config->value.values.contains(key))
+            return std::nullopt;
+        values << node->facts.config->value.values[key];
+    }
+    return values.size() == 1 && typedSetting(key, *values.begin(), state) ? std::optional(*values.begin())
+                                                                           : std::nullopt;
+}
+
 /// Whether every node had the old value, or has it now.
 bool wasOfAllNodes(const ChangeEntry::Row &row, const ClusterState &state)
 {
@@ -112,11 +127,15 @@ void put(ProcedureRequest &request, const QStringList &words)
 QMap<QString, QString> of(const ProcedureRequest &request)
 {
     QMap<QString, QString> wanted;
-    if (request.kind().subject != ProcedureKind::Subject::Keys || !request.undo.isEmpty())
+    if (request.kind().subject != ProcedureKind::Subject::Keys)
         return wanted;
+    const bool isRollback = !request.undo.isEmpty();
     for (const QString &key : request.keys) {
-        if (const auto value = request.values.find(WantedPrefix + key); value != request.values.end())
+        const auto value = request.values.find((isRollback ? FormerPrefix : WantedPrefix) + key);
+        if (value != request.values.end())
             wanted.insert(key, *value);
+        else if (isRollback)
+            return {};
     }
     return wanted;
 }
@@ -134,6 +153,8 @@ Result<void> complete(ProcedureRequest &request, const ClusterState &state)
         const auto setting = typedSetting(named, value, state);
         if (!setting)
             return setting.error();
+        if (const std::optional<QString> now = commonValue(setting.value().first, state))
+            request.values.insert(FormerPrefix + named, *now);
         if (const QStringList path = setting.value().first.split(u'.'); path.size() == 2) {
             QJsonObject section = sections[path[0]].toObject();
             section.insert(path[1], setting.value().second);

@@ -12,7 +12,7 @@ namespace rollcall::wantedsettings {
 
 /// Replaces the request's keys and their values.
 void put(ProcedureRequest &request, const QStringList &words);
-/// By key. Empty for every other procedure, and for a rollback.
+/// By key. Empty for every other procedure. A rollback wants the values from before, if all of them are known.
 QMap<QString, QString> of(const ProcedureRequest &request);
 /// Adds `valuesToSet`: a part of a configuration in JSON, with the values that a command can set. Those below a
 /// section's own settings, such as a plugin's, are left to the editor. `procedure.value` for a value that the nodes

@@ -157,6 +157,21 @@ std::shared_ptr<const ProcedurePlan> migrated(const RolloutState &journal)
     return plan;
 }
 
+void tellSharedCopy(ProcedureRequest &rollback, const RolloutState &journal)
+{
+    constexpr qint64 Slack = 2; // seconds, between the host's clock and this one
+    const std::vector<ProcedureStep> &steps = journal.plan->steps;
+    const auto copies = std::ranges::find(steps, rollback.kind().isRepair() ? u"stage-config"_s : u"backup-config"_s,
+                                          &ProcedureStep::name);
+    if (rollback.values.contains(u"copyMark"_s) || copies == steps.end())
+        return;
+    if (const RolloutState::StepTimes &times = journal.times[std::size_t(copies - steps.begin())];
+        times.doneAt.isValid())
+        rollback.values.insert(
+            u"copiedBetween"_s,
+            u"%1 %2"_s.arg(times.begunAt.toSecsSinceEpoch() - Slack).arg(times.doneAt.toSecsSinceEpoch() + Slack));
+}
+
 QString successorOf(const QString &id)
 {
     return renamed(equalOf(id), u"copy-database"_s, u"switch-database"_s);

@@ -10,6 +10,10 @@ namespace rollcall::former {
 /// The journal's plan, with the values in its request that make today's steps fit what its release did.
 std::shared_ptr<const ProcedurePlan> migrated(const RolloutState &journal);
 
+/// Up to 0.7, all changes of settings kept their copies under one name. Tells the rollback when the journal made its
+/// own.
+void tellSharedCopy(ProcedureRequest &rollback, const RolloutState &journal);
+
 /// The id of today's step that includes this one's work, and whose way back undoes it.
 QString successorOf(const QString &id);
 /// The id of today's step that is done if this one is.

@@ -6,6 +6,7 @@
 #include "base/JournalEnding.h"
 #include "guide/plan/LastingChanges.h"
 #include "guide/procedure/FirstStart.h"
+#include "guide/procedure/WantedSettings.h"
 #include "guide/rollout/FormerJournals.h"
 #include "guide/rollout/HostLock.h"
 #include "guide/rollout/MigrationProgress.h"
@@ -156,6 +157,26 @@ QString dumpOf(const RolloutState &state)
                                             provenBy(state, ProofKind::DatabaseBackup).values[u"path"].toString());
 }
 
+/// What the steps of a rollback need to know of how far the procedure came, and of the site as it is now.
+void addWhatBecameOfIt(ProcedureRequest &rollback, const RolloutState &state, const ClusterState &cluster)
+{
+    if (state.phase == RolloutPhase::Completed)
+        rollback.values.insert(FinishedKey, u"yes"_s);
+    if (!wantedsettings::of(rollback).isEmpty())
+        rollback.values.insert(u"readsBack"_s, u"yes"_s);
+    former::tellSharedCopy(rollback, state);
+    // A server that runs gets posts, whoever has started it. While none does, a second question would only cost time.
+    const bool isInUse = std::ranges::any_of(cluster.targets, [](const TargetStatePtr &target) {
+        return target->settings.isNode() && target->facts.reachability.isLive();
+    });
+    const std::vector<ProcedureStep> &steps = state.plan->steps;
+    const auto loses = std::ranges::find_if(steps, [](const ProcedureStep &step) { return !step.back.lost.isEmpty(); });
+    if (!isInUse || !rollback.kind().copiesData() || loses == steps.end())
+        return;
+    if (const QDateTime at = state.times[std::size_t(loses - steps.begin())].begunAt; at.isValid())
+        rollback.values.insert(u"switchedAt"_s, QString::number(at.toMSecsSinceEpoch()));
+}
+
 GuideText aboutOldVersion(const char *text, const RolloutState &state, const QStringList &nodes = {})
 {
     return {.text = QString::fromUtf8(text),
@@ -202,6 +223,8 @@ static std::vector<GuideText> lossesIn(const RolloutState &state, const ClusterS
         if (!step->back.lost.isEmpty() && std::ranges::count(losses, step->back.lost) == 0)
             losses.push_back(step->back.lost);
     }
+    if (state.plan->kind().copiesData() && !losses.empty()) // the switch and the start after it lose the same
+        losses.resize(1);
     const ProcedureStep *first = firstStart::stepIn(*state.plan);
     const bool mayHaveMoved = schemaSince(state, cluster) != u"same";
     if (first && (mayHaveMoved || state.times[std::size_t(first - state.plan->steps.data())].begunAt.isValid()))
@@ -239,6 +262,7 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
         for (const ProcedureStep *step : stepsToUndo(state))
             request.undo.append(former::successorOf(step->id));
         request.undo.removeDuplicates();
+        addWhatBecameOfIt(request, state, cluster);
         if (plan.kind().isUpgrade())
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
         if (const QString dump = dumpOf(state); !dump.isEmpty())

@@ -31,9 +31,9 @@ QLatin1StringView sourceOf(ProofKind proof)
     case ProofKind::PostgresVersion:
         return "version"_L1;
     case ProofKind::BackupVersion:
-        return "sha256sum -c SHA256SUMS"_L1;
+        return "^(version|"_L1;
     case ProofKind::Losses:
-        return "Not in the backup"_L1;
+        return "posts=%s"_L1;
     default:
         return ""_L1;
     }
@@ -120,6 +120,14 @@ std::vector<GuideText> provenResults(const RolloutState &state)
     for (const ProofKind kind : {SavedUploads, RestoredUploads, DatabaseCopy, Connection}) {
         if (GuideText evidence = provenBy(state, kind); !evidence.isEmpty())
             results.push_back(std::move(evidence));
+    }
+    for (const ProcedureStep &step : state.plan->steps) { // each turn has a census of its own
+        const auto gate = std::ranges::find(step.exit, Census, &Gate::proof);
+        const auto said = gate == step.exit.end() ? state.statements.end() : state.statements.find(gate->id);
+        if (said != state.statements.end() && said->second.proof)
+            results.push_back(guideText(
+                "{nodes}: {result}", {{u"nodes"_s, namesValue(step.nodes.isEmpty() ? state.plan->nodes : step.nodes)},
+                                      {u"result"_s, said->second.proof->evidence.toJson()}}));
     }
     return results;
 }

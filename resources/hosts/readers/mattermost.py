@@ -146,6 +146,46 @@ def say_path(name: str, server: Server, written: str) -> None:
         say(name, found)
 
 
+def say_used(name: str, server: Server, written: str) -> None:
+    """A folder or file that exists, as it is named and with links resolved."""
+    path = os.path.normpath(os.path.join(server.folder, written))
+    found = on_host(path)
+    if "|" not in path + found and (os.path.isdir(found) or os.path.isfile(found)):
+        say("used", name, found if COMPOSE else path, found)
+
+
+def say_named_files(server: Server, config: Any, variables: Dict[str, str]) -> None:
+    """Certificates, logs and all else that a setting names. Mattermost also looks beside its configuration."""
+    settings = {"MM_" + section + "_" + key: value for section, keys in (config or {}).items()
+                if isinstance(keys, dict) for key, value in keys.items()}
+    for name, written in sorted({**settings, **variables}.items()):
+        if written and isinstance(written, str) and re.fullmatch(r"MM_\w+(FILE|FILENAME|DIR|DIRECTORY|LOCATION)", name):
+            for start in ("", HOME + "/config"):
+                attempt(say_used, "file", server, os.path.join(start, written))
+    for logs in ("logs", HOME + "/logs"):
+        attempt(say_used, "logs", server, logs)
+
+
+def say_strangers() -> None:
+    """What is not the program's, but lies where an upgrade replaces the program."""
+    home = os.path.realpath(HOME)
+    listed = subprocess.run(["sh", "-c", "dpkg-query -L mattermost || true"], stdout=subprocess.PIPE,
+                            stderr=subprocess.DEVNULL, check=False).stdout
+    own = {os.path.join(os.path.realpath(os.path.dirname(each)), os.path.basename(each))
+           for each in os.fsdecode(listed).splitlines()}
+    spared = {home + "/" + each for each in "config data logs plugins client/plugins mmomni".split()}
+    own -= spared
+    if home + "/bin/mattermost" not in own:  # no list has a tarball's files, but its programs are known
+        home += "/bin"
+        own = {home + "/" + each for each in ("mattermost", "mmctl", "platform")}
+    for parent, folders, files in os.walk(home):
+        for path in sorted(os.path.join(parent, each) for each in folders + files):
+            is_stranger = os.path.islink(path) if path in spared else path not in own
+            if is_stranger and not re.match(r"\.?rollcall-", os.path.basename(path)):
+                say("stranger", path)
+        folders[:] = [each for each in folders if os.path.join(parent, each) in own]
+
+
 def find_config(server: Server, name: str) -> str:
     """Searches in the order of resolveConfigFilePath() in Mattermost."""
     starts = [server.folder, HOME + "/bin" if COMPOSE else os.path.realpath(HOME + "/bin")]
@@ -207,6 +247,8 @@ def load_config(server: Server, place: str, variables: Dict[str, str]) -> Any:
     else:
         path = find_config(server, place)
         say_path("configFile", server, path)
+        if path:
+            say_used("configFile", server, path)
         text = read(on_host(path) if path else "")
     return json.loads(text, object_hook=lambda pairs: {key.upper(): value for key, value in pairs.items()})
 
@@ -229,9 +271,17 @@ def say_server(server: Server) -> None:
                           ("pluginFolder", setting("PLUGINSETTINGS", "DIRECTORY", "./plugins")),
                           ("webPluginFolder", setting("PLUGINSETTINGS", "CLIENTDIRECTORY", "./client/plugins"))):
         attempt(say_path, name, server, written)
+        if written:
+            attempt(say_used, name, server, written)
+    attempt(say_named_files, server, config, variables)
     database = database_of(setting("SQLSETTINGS", "DATASOURCE", "") or place, variables)
     say("database", *database)
     say_postgres(database)
+    archives, others = query(database, "(SELECT current_setting($$archive_mode$$), string_agg(DISTINCT datname, $$ $$) "
+                                       "FROM pg_stat_activity WHERE backend_type = $$client backend$$ "
+                                       "AND datname NOT IN (current_database(), $$postgres$$))")[0]
+    say("archive", archives)
+    say("otherDatabases", others)
 
 
 found = attempt(from_docker if COMPOSE else from_systemd)
@@ -239,4 +289,6 @@ if found:
     attempt(say_server, found)
 if COMPOSE:
     attempt(say_planned_mounts)
+else:
+    attempt(say_strangers)
 sys.stdout.buffer.write("".join(each + "\n" for each in facts).encode())

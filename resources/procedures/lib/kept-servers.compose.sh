@@ -20,6 +20,7 @@ kept_servers() {
     if [ ! -e "$inner/postmaster.pid" ] && is_replaced "$stamp" "$folder" &&
       compose config -q; then
       need=free
+      [ ! -e "$folder" ] || [ "$(maker_of "$folder")" = own ] || need=unlisted
     fi
     name=$(printf %s "${folder##*/}" | tr -c 'A-Za-z0-9._-' -)
     row "postgresql-$name" "$stamp" "$need" '' "$folder"

@@ -11,18 +11,16 @@ database='{dbName}'
 . './postgres.{databaseIn}.sh'
 # shellcheck source=kept-servers.host.sh
 . './kept-servers.{databaseIn}.sh'
+. ./kept-record.sh
+. ./kept-content.sh
 export LC_ALL=C
-state=/var/lib/rollcall # no value, so that a journal cannot name another record
 time='[0-9]{8}T[0-9]{6}Z'
 doomed=.rollcall-deleting # ends a folder's name while it is being deleted
 is_locked() {
   [ -e "$state/release" ] ||
     { [ -e "$state/lock" ] && ! grep -qx procedure=clean-up "$state/lock"; }
 }
-recorded() { # the time and the name of each thing whose kind matches
-  [ ! -f "$state/kept" ] || awk -F '\t' -v kind="^($1)\$" '$1 ~ kind && length($2) == 16 {
-    last[$3] = $2 } END { for (name in last) print last[name], name }' "$state/kept"
-}
+stamp_in() { printf '%s\n' "${1##*/}" | grep -oE "$time"; }
 resolved() { grep ^/ | xargs -rd '\n' realpath -m --; }
 own_folders() { printf '%s\n' "$site" "$config" "$plugins" "$web_plugins" "$uploads"; }
 used_paths() { # by the installation, a process, a mount or a container
@@ -38,29 +36,42 @@ row() { # of a folder: item, time, need, detail, path
   if holds_used "$5" || holds_used "$5$doomed"; then set -- "$1" "$2" used "$4" "$5"; fi
   printf '%s|%s|%s|%s|%s\n' "$@"
 }
-named_folders() { # under the names that only Rollcall makes
+is_ours() { # Where no run has noted the site, a backup's database or the folder's place tells.
+  case $(maker_of "${1%.~*~}"):${1##*/} in
+    own:*) ;;
+    other:*) false ;;
+    :mattermost-*) ! grep -s '^database=' "$1/manifest" | grep -qvxF "database=$database" ;;
+    *) own_folders | resolved | grep -qxF "${1%/*}" ;;
+  esac
+}
+named_folders() { # of this site, under the names that only Rollcall makes
   names="mattermost-$time(\\.part|\\.~[0-9]+~)?|\\.rollcall-(before|restored)-$time(\\.part)?"
   names="$names|rollcall-[0-9.]{5,20}-to-[0-9.]{5,20}(\\.old(\\.~[0-9]+~)?)?"
+  names="$names|[^/]*-rollcall-$time-(config-)?before(\\.~[0-9]+~)?"
   { own_folders; echo /var/backups/mattermost
-    { readlink "$site/.rollcall-backup" || true; recorded 'backup|program|files' | cut -c 18-; } |
-      sed 's,/[^/]*$,,'
+    { readlink "$site/.rollcall-backup" || true
+      recorded 'backup|program|files|settings' | cut -c 18-; } | sed 's,/[^/]*$,,'
   } | resolved | sort -u | while IFS= read -r parent; do
     [ ! -d "$parent" ] || find "$parent" -mindepth 1 -maxdepth 1 -type d \
       -regextype posix-extended -regex ".*/($names)($doomed)?"
-  done | sed "s/$doomed\$//" | sort -u
+  done | sed "s/$doomed\$//" | sort -u | while IFS= read -r each; do
+    ! is_ours "$each" || printf '%s\n' "$each"
+  done
 }
 is_backup() { grep -sqx product=mattermost "$1/manifest"; }
-newest_backup() { # with uploads, if any has them
-  named_folders | grep -E "/mattermost-$time\$" | while IFS= read -r each; do
+newest_backup() { # with uploads, if any has them; one of this site for certain comes first
+  printf '%s\n' "$folders" | grep -E "/mattermost-$time\$" | while IFS= read -r each; do
     if ! is_backup "$each" || [ ! -f "$each/SHA256SUMS" ]; then continue; fi
-    if [ -f "$each/data.tar" ]; then echo "2 ${each##*/}"; else echo "1 ${each##*/}"; fi
-  done | sort | tail -n 1 | cut -c 3-
+    if [ -f "$each/data.tar" ]; then rank=2; else rank=1; fi
+    echo "$rank$(maker_of "$each" | wc -l) ${each##*/}"
+  done | sort | tail -n 1 | cut -c 4-
 }
 describe() {
-  name=${1##*/} need=free
-  stamp=$(echo "$name" | grep -oE "$time" ||
+  name=${1##*/} need=''
+  stamp=$(stamp_in "$1" ||
     date -ur "$1" +%Y%m%dT%H%M%SZ 2>/dev/null || date -ur "$1$doomed" +%Y%m%dT%H%M%SZ)
   case $name in
+    *-rollcall-*-before*) item=settings-$stamp ;;
     mattermost-*)
       [ ! -e "$1" ] || is_backup "$1" || return 0
       case $name in "$newest" | "${last##*/}") [ ! -e "$1" ] || need=newest ;; esac
@@ -74,7 +85,7 @@ describe() {
       fi
       item=program-${name#rollcall-} item=${item%%.old*} ;;
   esac
-  row "$item" "$stamp" "$need" '' "$1"
+  row "$item" "$stamp" "${need:-$(need_of_content "$1")}" '' "$1"
 }
 kept_databases() (
   connect && sql -d postgres -v live="$database" -v time="$time" <<'END'
@@ -90,9 +101,16 @@ END
 )
 survey() { # While both sides of a restore are set aside, its switch is half done.
   used=$(used_paths)
+  folders=$(named_folders)
   newest=$(newest_backup)
+  missing='' is_asked=no
+  if printf '%s\n' "$folders" | while IFS= read -r each; do
+    ! holds_uploads "$each" || echo yes
+  done | grep -q yes; then
+    ! missing=$(missing_uploads) || is_asked=yes
+  fi
   last=$(readlink "$site/.rollcall-backup") || true
-  { named_folders | while IFS= read -r each; do describe "$each"; done
+  { printf '%s\n' "$folders" | grep . | while IFS= read -r each; do describe "$each"; done
     kept_servers
     kept_databases 2>/dev/null || true
   } | awk -F '|' -v OFS='|' '{ rows[NR] = $0; has[$1] = 1 } END { for (n = 1; n <= NR; n++) {

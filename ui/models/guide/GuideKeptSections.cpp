@@ -28,6 +28,8 @@ GuideRow keptRow(const CleanUp::Item &item)
     for (const CleanUp::Item::Place &place : item.places)
         row.details << (place.isFolder() ? GuideKept::tr("%1: %2") : GuideKept::tr("%1: the database %2"))
                            .arg(Wording::plain(place.host, 64), place.path);
+    if (item.need.isEmpty())
+        row.details << item.doubt.split(u'\n', Qt::SkipEmptyParts);
     if (item.need.isEmpty() || item.isChosen)
         row.tick = item.isChosen;
     return row;

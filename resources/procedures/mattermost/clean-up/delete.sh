@@ -6,6 +6,7 @@
 # Effect: Deletes the chosen items for good.
 set -eu
 items='{keptItems}'
+accepted='{unlistedItems}'
 expected='{chosenHere}'
 . ./fail.sh
 . ./kept.sh
@@ -24,7 +25,8 @@ delete_folder() ( # It is renamed first, so that no rollback or restore finds ha
 ! is_locked || fail 'Nothing was deleted: a procedure has locked this host, or holds a stop.'
 check_database
 rows=$(chosen)
-needed=$(printf %s "$rows" | awk -F '|' '$3 != "free" { print $1 " (" $3 ")" }')
+needed=$(printf %s "$rows" | accepted=" $accepted " awk -F '|' '$3 == "free" { next }
+  $3 != "unlisted" || !index(ENVIRON["accepted"], " " $1 " ") { print $1 " (" $3 ")" }')
 [ -z "$needed" ] || fail "Nothing was deleted, because this is still needed: $needed"
 printf '%s\n' "$rows" | grep . | while IFS='|' read -r _ _ _ detail path; do
   case $path in

@@ -6,7 +6,9 @@ folder='{keptConfig}'
 config_file='{configFile}'
 before='{configBefore}'
 set -eu
+. ./keep.sh
 rm -rf "$before.part"
 cp -a "$folder/." "$before.part"
 cp -pL --remove-destination "$config_file" "$before.part/config.json"
+keep settings "$before"
 mv -T --backup=numbered "$before.part" "$before"

@@ -4,12 +4,15 @@
 # Undoes this change of settings in the database. The replaced row stays.
 # It can be run again.
 # Effect: Replaces the active configuration in the database. The old one stays.
+note='{activeNote}'
 set -eu
 . ./work.sh
+. ./own-copy.sh
 . ./undo-settings.sh
 # shellcheck source=query.postgres.sh
 . './query.{driver}.sh'
-id=$(grep -xE '[a-z0-9]+' config-before.id)
+note=$(own_copy "$note")
+id=$(grep -xE '[a-z0-9]+' "$note")
 query "SELECT Value FROM Configurations WHERE Id = '$id'" >"$work/old"
 query 'SELECT Value FROM Configurations WHERE Active' >"$work/now"
 [ -s "$work/old" ] || { echo "The earlier configuration $id is gone." >&2; exit 1; }

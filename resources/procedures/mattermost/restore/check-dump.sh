@@ -17,4 +17,6 @@ pg pg_restore -f /dev/null <"$dump"
 list=$(pg pg_restore -l <"$dump")
 echo "$list" | grep 'Archive created'
 echo "$list" | grep ' TABLE DATA .* posts ' || fail 'This is not a Mattermost dump.'
+manifest=${dump%/database.dump}/manifest
+grep -sE '^(version|began|host)=' "$manifest" || echo version=unknown
 echo 'The whole dump was read.'

@@ -10,11 +10,14 @@ set -eu
 # shellcheck source=postgres.host.sh
 . './postgres.{databaseIn}.sh'
 connect
-last_migration() { sql -d "$1" -c 'SELECT max(version) FROM db_migrations' 2>/dev/null || true; }
-own=$(last_migration "$database")
-saved=$(last_migration "$restored")
-[ -z "$own" ] || [ "${saved:-0}" -le "$own" ] ||
-  fail 'The backup is from a newer version of Mattermost. Upgrade this one first.'
+migrations() { sql -d "$1" -c "SELECT name, version, '$2' FROM db_migrations" 2>/dev/null || :; }
+own=$(migrations "$database" own)
+# Some are ported back to older releases, so the later release has the first that the other lacks.
+first=$({ echo "$own"; migrations "$restored" saved; } | awk -F '|' '{ n[$1]++; row[$1] = $0 }
+  END { for (name in n) if (n[name] == 1) print row[name] }' | sort -t '|' -k 2,2n | head -n 1)
+[ -z "$own" ] || [ "${first##*|}" != saved ] ||
+  fail "The backup is from a later version of Mattermost: it has the migration ${first%%|*}." \
+    'Upgrade this server first.'
 grants=$(sql -d "$database" -v restored="$restored" <<'END'
 SELECT format('SELECT %L WHERE to_regclass(%L) IS NOT NULL \gexec',
     format('GRANT %s ON %s TO %s', privilege_type, oid::regclass, grantee::regrole), oid::regclass)

@@ -5,8 +5,8 @@
 # It can be run again.
 # Effect: Deletes its own download.
 folder='{downloadFolder}'
-stage='{stage}'
 set -eu
+. ./unpacked.sh
 rm -rf "$folder" "$stage/new.part"
-[ -d "$stage/old" ] || [ -d "$stage/old.part" ] || rm -rf "$stage/new"
+[ -d "$stage/old" ] || [ -d "$stage/old.part" ] || discard_unpacked
 rmdir "$stage" 2>/dev/null || true

@@ -1,28 +1,30 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh
-# Downloads both versions of the package, and tries the new program. Run again, it starts over.
+# Downloads both versions of the package, and tries the new program. It can be run again.
 service='{service}'
-install='{installPath}'
 folder='{downloadFolder}'
 trial='{stage}'
 from='{from}'
 to='{to}'
 user='{user}'
 set -eu
-. ./room.sh
+. ./packages.sh
+. ./wiped.sh
 systemctl cat "$service" >/dev/null
 ls "$install/bin/mattermost"
+need_nothing_wiped
 apt-get update
-apt-get install -y --download-only --allow-change-held-packages "mattermost=$to-*"
-apt-get install -y --download-only --allow-change-held-packages --reinstall --allow-downgrades \
-  "mattermost=$from-*"
+get_package "$to"
+get_package "$from"
+work=$(apt-get install -y --simulate --allow-change-held-packages "$packages/$to.deb")
+others=$(echo "$work" | awk '/^(Inst|Remv) / && $2 != "mattermost" { printf " %s", $2 }')
+[ -z "$others" ] || fail "The package needs changes to other packages. Make these first:$others"
 rm -rf "$folder"
 mkdir -m 755 "$folder"
 trap 'rm -rf "$folder" "$trial/new.part"; rmdir "$trial" 2>/dev/null || true' EXIT
 cd "$folder"
-apt-get download "mattermost=$to-*"
-dpkg-deb -x mattermost_*.deb .
+dpkg-deb -x "$packages/$to.deb" .
 cd opt/mattermost
 size=$(du -sk . | cut -f1)
 need_room "$size" "$(df -Pk "$install/")"
