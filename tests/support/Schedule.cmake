@@ -144,6 +144,7 @@ rollcall_schedule(hosts.wrong-yes safety ${hosts} Terminal.test_a_wrong_yes_behi
 rollcall_schedule(hosts.cut-short safety ${hosts} Terminal.test_a_draining_that_is_cut_short_is_undone_and_then_run_whole)
 rollcall_schedule(hosts.others-die safety ${hosts} Terminal.test_the_other_nodes_die_half_way)
 rollcall_schedule(hosts.rollback safety ${hosts} Terminal.test_aborted_and_guided_back)
+rollcall_schedule(hosts.package safety ${hosts} Package)
 rollcall_schedule(hosts.go-ahead safety ${hosts} Run.test_an_interruption_begins_no_step_and_a_failure_is_not_retried)
 rollcall_schedule(hosts.password safety ${hosts} Run.test_the_password_of_sudo_is_asked_for_once_and_is_kept_nowhere)
 rollcall_schedule(hosts.failover safety ${hosts} Database.test_a_failover_loses_no_committed_row)

@@ -48,10 +48,14 @@ protected:
             command);
     }
     bool exists(const QString &name) const { return QFileInfo::exists(path(name)); }
-    void record(const QString &kind, const QString &stamp, const QString &name) const
+    /// Without a site, as 0.7 noted it.
+    void record(const QString &kind, const QString &stamp, const QString &name, const QString &site = {}) const
     {
-        write(u"state/kept"_s,
-              content(u"state/kept"_s).replace("MISSING", "") + u"%1\t%2\t%3\n"_s.arg(kind, stamp, name).toUtf8());
+        write(
+            u"state/kept"_s,
+            content(u"state/kept"_s).replace("MISSING", "") +
+                u"%1\t%2\t%3%4\n"_s.arg(kind, stamp, name, site.isEmpty() ? site : u"\t%1 mattermost"_s.arg(path(site)))
+                    .toUtf8());
     }
     void backUp(const QString &stamp, bool hasUploads, const QString &parent = u"backups"_s) const
     {
@@ -115,16 +119,17 @@ protected:
     }
     QString deletion(const QString &items) const
     {
-        return listed(items).steps->value().steps.front().commands.front().run;
+        return listed(items).steps->value().steps.back().commands.front().run;
     }
     /// As a journal would have it that anybody may have written.
     std::string forge(const QString &items) const
     {
         const Preparation made = listed();
         ProcedureRequest request = made.stage;
+        request.values.insert(u"unlistedItems"_s, items);
         request.values.insert(CleanUp::ChosenKey, items);
         const Result<ProcedurePlan> plan = ProcedureBook::builtIn(u"mattermost"_s).value().plan(*made.file, request);
-        return shell(plan.value().steps.front().commands.front().run).toStdString();
+        return shell(plan.value().steps.back().commands.front().run).toStdString();
     }
 
     std::vector<ProcedureRequest> m_unfinished;
@@ -158,6 +163,62 @@ TEST_F(CleanUpTest, DeletesWhatIsChosenAndNothingElse)
     EXPECT_EQ(offers(), "-backup-NEW backup-NEWEST");
     EXPECT_EQ(tree(u"opt"_s), others);
     EXPECT_TRUE(tree(u"else where"_s).isEmpty() && exists(u"backups/mattermost-20260101T000000Z/data.tar"_s));
+}
+
+TEST_F(CleanUpTest, AnotherSitesBackupsAndProgramsAreNotListed)
+{
+    const QString stage = u"rollcall-10.11.2-to-11.7.9"_s;
+    for (const auto &[stamp, site] : {std::pair(Old, u"opt/production"_s), {New, Site.chopped(1)}}) {
+        backUp(stamp, true);
+        record(u"backup"_s, stamp, path(u"backups/mattermost-"_s + stamp), site);
+        write(u"%1/%2/old/bin/mattermost"_s.arg(site, stage), "earlier");
+    }
+    record(u"program"_s, Old, path(u"opt/production/"_s + stage));
+    backUp(Newest, true);
+    write(u"backups/mattermost-%1/manifest"_s.arg(Newest), "product=mattermost\ndatabase=other\n");
+    EXPECT_EQ(offers(), "-backup-NEW program-10.11.2-to-11.7.9");
+    EXPECT_EQ(listed(u"backup-"_s + Old).decision, Plan::Decision::Refuse);
+    EXPECT_EQ(forge(u"backup-%1 backup-%2"_s.arg(Old, Newest)), "left=0\n");
+    shell(deletion(u"program-10.11.2-to-11.7.9"_s));
+    EXPECT_TRUE(exists(u"opt/production/"_s + stage) && exists(u"backups/mattermost-%1/data.tar"_s.arg(Old)));
+}
+
+TEST_F(CleanUpTest, WhatNoListHasIsShownAndAskedFor)
+{
+    const QString item = u"program-10.11.2-to-11.7.9"_s;
+    const QString old = Site + u"rollcall-10.11.2-to-11.7.9/old/"_s;
+    write(old + u"bin/mattermost"_s, "earlier");
+    shell(
+        u"mkdir state/releases && cd opt/m*/rollcall-*/old && stat -c '%s %Y %n' bin/* >$ROOT/state/releases/10.11.2"_s);
+    EXPECT_EQ(listed(item).steps->value().steps.size(), 1);
+    const QString script = deletion(item);
+
+    write(old + u"bin/hook"_s, "somebody's");
+    EXPECT_THAT(shell(script).toStdString(), testing::StartsWith("Nothing was deleted"));
+    const Preparation made = listed(item);
+    EXPECT_THAT(made.cleanUp->items.front().doubt.toStdString(), testing::EndsWith("11.7.9: old/bin/hook"));
+    EXPECT_EQ(made.steps->value().steps.front().id, u"confirm-unlisted");
+    EXPECT_THAT(shell(deletion(item)).toStdString(), testing::EndsWith("left=0\n"));
+}
+
+TEST_F(CleanUpTest, TheOnlyCopyOfAnUploadStays)
+{
+    const QString upload = u"20260101/teams/noteam/id/a file"_s;
+    const QString item = u"program-10.11.2-to-11.7.9"_s;
+    write(Site + u"rollcall-10.11.2-to-11.7.9/old/bin/data/"_s + upload, "upload");
+    EXPECT_EQ(offers(), "-program-10.11.2-to-11.7.9") << "PostgreSQL cannot be asked";
+
+    makeCluster(u"main"_s, u"-p 5432 --start"_s);
+    sql(u"CREATE DATABASE mattermost;\n\\c mattermost\n"
+        "CREATE TABLE fileinfo AS SELECT '%1' AS path, 0 AS deleteat"_s.arg(upload));
+    backUp(Old, true);
+    backUp(New, true);
+    shell(u"tar -cf backups/mattermost-%1/data.tar -C opt/m*/rollcall-*/old/bin/data ."_s.arg(Old));
+    EXPECT_THAT(listed(item).steps->error().message.toStdString(), HasSubstr("Copy them back first"));
+    for (const QString &each : {item, QString(u"backup-"_s + Old)})
+        EXPECT_THAT(forge(each), HasSubstr("(uploads)"));
+    write(Site + u"data/"_s + upload, "upload");
+    EXPECT_THAT(shell(deletion(u"%1 backup-%2"_s.arg(item, Old))).toStdString(), testing::EndsWith("left=0\n"));
 }
 
 TEST_F(CleanUpTest, ADeletionThatWasCutOffLeavesNoHalfBackupAndIsFinishedLater)
@@ -343,7 +404,9 @@ TEST_F(CleanUpTest, TheWindowTakesAWholePasteAndPlansWhatIsTicked)
     EXPECT_FALSE(sections.back().rows.front().tick);
     draft.choose(program.id, true);
     ASSERT_EQ(draft.objection(), QString());
-    EXPECT_EQ(draft.steps()->steps.front().title.english(), u"Delete program-10.11.2-to-11.7.9");
+    EXPECT_THAT(program.details.back().toStdString(), testing::EndsWith("old/bin/mattermost"));
+    EXPECT_EQ(draft.steps()->steps.front().id, u"confirm-unlisted");
+    EXPECT_EQ(draft.steps()->steps.back().title.english(), u"Delete program-10.11.2-to-11.7.9");
     draft.choose(program.id, false);
     EXPECT_FALSE(draft.steps());
 }

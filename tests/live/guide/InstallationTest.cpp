@@ -105,6 +105,24 @@ TEST_F(InstallationTest, FoldersBeginWhereTheServerWorksAndLinksAreResolved)
     EXPECT_EQ(QString(seen.fileStore + seen.pluginFolder + seen.dataFolder), u"amazons3/srv/a b");
 }
 
+TEST_F(InstallationTest, WhatIsUsedAndWhatIsNotTheProgramsIsNamed)
+{
+    const QString home = real(u"opt/matter most"_s);
+    run(u"mkdir -p state big 'opt/matter most'/{bin/old,logs} && ln -s ../big state/data && cd opt/m* && "
+        "touch cert.pem bin/old/file logs/log .rollcall-backup && ln -s ../../big plugins"_s);
+    Installation seen = read(
+        {}, {u"MM_SERVICESETTINGS_TLSCERTFILE=%1/cert.pem"_s.arg(home), u"MM_SERVICESETTINGS_TLSKEYFILE=secret.pem"_s});
+    EXPECT_THAT(seen.used, testing::IsSupersetOf(std::vector<Installation::Place>{
+                               {u"dataFolder"_s, real(u"state/data"_s), real(u"big"_s)},
+                               {u"file"_s, home + u"/cert.pem"_s, home + u"/cert.pem"_s}}));
+    EXPECT_EQ(seen.strangers, QStringList{home + u"/bin/old"_s});
+
+    program(u"dpkg-query"_s,
+            R"([ "$1" = -L ] && cd "$ROOT"/opt/m* && ls -d "$PWD"/bin "$PWD"/bin/mattermost "$PWD"/logs)");
+    seen = look();
+    EXPECT_EQ(seen.strangers.join(u' ').remove(home), u"/cert.pem /plugins /bin/old"_s);
+}
+
 TEST_F(InstallationTest, TheConfigurationIsTheOneInUse)
 {
     write(u"etc/chat.json"_s, R"({"filesettings": {"directory": "/srv/named"}})");

@@ -52,6 +52,15 @@ TEST(OnASmallDisk, AnUpgradeNeedsNoRoomForTheUploads)
     });
 }
 
+TEST(OnASmallDisk, ATenthOfItStaysFree)
+{
+    SmallDisk::run([](const SmallDisk &disk) {
+        CrowdedServer server(disk);
+        disk.fill(5 * Megabyte / 2);
+        EXPECT_THAT(server.attempt(u"all.prepare"_s), testing::HasSubstr("must stay free, and 2 MB are free"));
+    });
+}
+
 TEST(OnASmallDisk, TooLittleRoomIsFoundBeforeAnythingStops)
 {
     SmallDisk::run([](const SmallDisk &disk) {

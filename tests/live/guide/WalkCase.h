@@ -17,6 +17,15 @@ struct WalkedSite
     InstallSettings::Kind kind = InstallSettings::Kind::Tarball;
     /// `Unusual`: the uploads and the configuration are elsewhere, and the Compose project has a name of its own.
     enum Trait { Plain, ConfigInDatabase, Reboots, Unusual } trait = Plain;
+    /// What is drawn at random.
+    struct Layout
+    {
+        bool worksInBin = false;    ///< so that the uploads lie below `bin`
+        bool linksUploads = false;  ///< `data` leads to a share
+        bool hasOwnFiles = false;   ///< the administrator's, among those of the program
+        bool hasSecondSite = false; ///< on the same host
+        bool hasPast = false;       ///< earlier changes have left their folders
+    } layout = {};
 };
 
 enum class Mishap {

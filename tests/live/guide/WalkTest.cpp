@@ -67,12 +67,25 @@ QString nameOf(const WalkCase &walk)
                                      walk.hasGoAhead ? u"go-ahead"_s : u"by-hand"_s);
 }
 
+std::mt19937 randomFor(const WalkedSite &site)
+{
+    const std::string name = testing::PrintToString(site) + qgetenv("ROLLCALL_SEED").toStdString();
+    std::seed_seq seed(name.begin(), name.end());
+    return std::mt19937(seed);
+}
+
+WalkedSite withDrawnLayout(WalkedSite site)
+{
+    std::mt19937 random = randomFor(site);
+    const auto place = site.kind == Kind::Docker || site.trait == WalkedSite::Unusual ? 0 : random() % 3;
+    site.layout = {place == 1, place == 2, random() % 2 == 0, random() % 2 == 0, random() % 2 == 0};
+    return site;
+}
+
 /// Those that the environment asks for.
 std::vector<WalkCase> sampleOf(std::vector<WalkCase> cases)
 {
-    const std::string site = testing::PrintToString(cases.front().site) + qgetenv("ROLLCALL_SEED").toStdString();
-    std::seed_seq seed(site.begin(), site.end());
-    std::mt19937 random(seed);
+    std::mt19937 random = randomFor(cases.front().site);
     for (WalkCase &each : cases)
         each.seed = unsigned(random());
     std::ranges::sort(cases, {}, &WalkCase::seed);
@@ -90,16 +103,27 @@ TEST_P(Walk, BreaksNoRule)
 {
     SmallDisk::run([](const SmallDisk &disk) {
         const WalkedTools tools;
-        Walker there(tools, disk, {GetParam()});
-        Walker thereAndBack(tools, disk, {GetParam(), u"undo-"_s});
-        Walker run(tools, disk, {.site = GetParam(), .hasGoAhead = true});
+        WalkedSite site = withDrawnLayout(GetParam());
+        WalkedSite::Layout &layout = site.layout;
+        if (ProcedureKind::of(site.procedure).isUpgrade() &&
+            (layout.worksInBin || (layout.linksUploads && site.kind == Kind::Package))) {
+            EXPECT_TRUE(Walker(tools, disk, {site}).findsUploadsInTheWay());
+            layout.worksInBin = layout.linksUploads = false; // the refusal's way out
+        }
+        Walker there(tools, disk, {site});
+        Walker thereAndBack(tools, disk, {site, u"undo-"_s});
+        Walker run(tools, disk, {.site = site, .hasGoAhead = true});
         for (Walker *walker : {&there, &thereAndBack, &run}) {
             walker->walk();
+            if (walker == &run) // the others count each command's programs for the mishaps
+                walker->comeBack();
             EXPECT_EQ(walker->broken, QStringList());
         }
-        for (const WalkCase &each : sampleOf(casesOf(GetParam(), thereAndBack, there))) {
+        for (const WalkCase &each : sampleOf(casesOf(site, thereAndBack, there))) {
             Walker walker(tools, disk, each);
             walker.walk();
+            if (each.seed % 2 == 0)
+                walker.comeBack();
             std::cout << (walker.broken.isEmpty() ? "Kept: " : "Broken: ") << nameOf(each).toStdString() << '\n';
             EXPECT_TRUE(walker.broken.isEmpty()) << "rule " << walker.broken.join(u"\nrule "_s).toStdString();
         }

@@ -36,14 +36,15 @@ public:
         m_config = WalkedHosts::content(m_hosts.place(u"app1"_s, WalkedHosts::ConfigFile));
     }
     std::optional<WalkedDatabase> &database() { return m_database; }
+    const WalkedLeftovers &leftovers() const { return m_leftovers; }
 
     void complete(GuideRequest &request) const
     {
-        if (!m_database && !m_kind.isUpgrade() && !m_hosts.isUnusual())
-            return;
-        for (const QString &node : m_nodes)
-            request.answers.add(node,
-                                m_hosts.facts(node) + (m_database ? m_database->facts(m_nodes.size() > 1) : QString()));
+        for (const QString &node : m_nodes) {
+            if (!isNewNode(node))
+                request.answers.add(node, m_hosts.facts(node) +
+                                              (m_database ? m_database->facts(m_nodes.size() > 1) : QString()));
+        }
         if (request.choices.kind().isRestore())
             request.choices.values.insert(u"backup"_s, m_backup);
         if (request.choices.kind().isDatabaseUpgrade())
@@ -75,6 +76,13 @@ public:
         ++m_turns;
         post(node, u"20270105/%1/an upload"_s.arg(m_turns), u"20270105/%1/an upload"_s.arg(m_turns - 2));
     }
+    void saveSettings(const QString &node, const QByteArray &text)
+    {
+        m_hosts.writeSite(node, {{WalkedHosts::ConfigFile, text}});
+        if (m_left.files[node].contains(WalkedHosts::ConfigFile))
+            m_left.files[node][WalkedHosts::ConfigFile] = text;
+    }
+
     qsizetype postsNotInBackup() const { return m_left.posts.size() - m_saved.posts.size(); }
 
     /// A server has the database from before the switch or the other one, and its users must find what belongs to that.

@@ -30,7 +30,7 @@ public:
             u"-c 'CREATE ROLE mmuser LOGIN' -c 'CREATE ROLE rollcall' -c 'CREATE DATABASE mattermost OWNER mmuser'"_s);
         sql(u"SET ROLE mmuser; CREATE TABLE posts (id text PRIMARY KEY, createat bigint, deleteat bigint DEFAULT 0); "
             "CREATE TABLE fileinfo (id text PRIMARY KEY, path text, createat bigint, deleteat bigint DEFAULT 0); "
-            "CREATE TABLE users (LIKE posts); CREATE TABLE db_migrations AS SELECT 141 AS version; "
+            "CREATE TABLE users (LIKE posts); CREATE TABLE db_migrations AS SELECT 141 AS version, $$last$$ AS name; "
             "GRANT SELECT ON db_migrations TO rollcall; ALTER DATABASE mattermost SET work_mem = $$7MB$$; "
             "ALTER ROLE mmuser IN DATABASE mattermost SET search_path = public, other"_s);
     }
@@ -50,7 +50,7 @@ public:
                    u"alpine\n"
                    "Site.mount=postgres|/var/lib/postgresql/data|%1/volumes/db/data\n"_s.arg(m_hosts.home(u"app1"_s));
         return isApart ? QString()
-                       : u"Site.database=localhost|mattermost|\nSite.debian=yes\n"
+                       : u"Site.database=localhost|mattermost|\nSite.debian=yes\nSite.postgres=13.21\n"
                          "Site.cluster=13 main 5432 online postgres /var/lib/postgresql/13/main\n"_s;
     }
     /// Mattermost logs in, if it may.
@@ -66,7 +66,10 @@ public:
     }
     QStringList uploads() const { return sql(u"SELECT path FROM fileinfo"_s); }
     QStringList posts() const { return sql(u"SET ROLE mmuser; SELECT id FROM posts ORDER BY id"_s); }
-    bool letsRollcallRead() const { return sql(u"SET ROLE rollcall; TABLE db_migrations"_s) == QStringList{u"141"_s}; }
+    bool letsRollcallRead() const
+    {
+        return sql(u"SET ROLE rollcall; SELECT version FROM db_migrations"_s) == QStringList{u"141"_s};
+    }
     bool hasOwnSettings() const
     {
         return sql(u"SELECT unnest(setconfig) FROM pg_db_role_setting JOIN pg_database AS own ON own.oid = setdatabase "

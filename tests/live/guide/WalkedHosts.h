@@ -43,6 +43,8 @@ public:
     /// Its part of the loopback addresses.
     QString net() const { return u"127.%1.%2"_s.arg(1 + (::getpid() + m_number / 256) % 255).arg(m_number % 256); }
     bool isContainer() const { return m_site.kind == InstallSettings::Kind::Docker; }
+    bool isPackage() const { return m_site.kind == InstallSettings::Kind::Package; }
+    const WalkedSite::Layout &layout() const { return m_site.layout; }
     bool isUnusual() const { return m_site.trait == WalkedSite::Unusual; }
     /// Of the installation.
     QString folder(const QString &node) const
@@ -54,6 +56,8 @@ public:
     {
         if (isUnusual() && usual == ConfigFile)
             return home(node) + u"/srv/config/chat.json"_s;
+        if (m_site.layout.worksInBin && usual.startsWith(u"data"))
+            return folder(node) + u"/bin/"_s + usual;
         return (isUnusual() && usual.startsWith(u"data") ? home(node) + u"/srv/chat"_s : folder(node)) + u'/' + usual;
     }
     void writeSite(const QString &node, const Files &files) const
@@ -64,7 +68,7 @@ public:
     Files readSite(const QString &node, const QStringList &usual) const
     {
         Files files = read(folder(node), usual);
-        if (!isUnusual())
+        if (!isUnusual() && !m_site.layout.worksInBin)
             return files;
         files.insert(read(place(node, u"data"_s).chopped(5), {u"data"_s}));
         if (files.contains(ConfigFile))
@@ -75,9 +79,21 @@ public:
     /// What reading the installation prints of its files.
     QString facts(const QString &node) const
     {
-        return u"Site.store=local\nSite.configFile=%2\nSite.configFolder=%1/config\nSite.dataFolder=%3\n"
-               "Site.pluginFolder=%1/plugins\nSite.webPluginFolder=%1/client/plugins\n"_s.arg(
-                   folder(node), place(node, ConfigFile), place(node, u"data"_s));
+        QString lines = u"Site.store=local\nSite.configFile=%2\nSite.configFolder=%1/config\nSite.dataFolder=%3\n"
+                        "Site.pluginFolder=%1/plugins\nSite.webPluginFolder=%1/client/plugins\n"_s.arg(
+                            folder(node), place(node, ConfigFile), place(node, u"data"_s));
+        for (const auto &[kind, usual] : {std::pair(u"configFile"_s, ConfigFile),
+                                          {u"dataFolder"_s, u"data"_s},
+                                          {u"pluginFolder"_s, u"plugins"_s},
+                                          {u"logs"_s, u"logs"_s}})
+            lines += u"Site.used=%1|%2|%3\n"_s.arg(kind, place(node, usual),
+                                                   QFileInfo(place(node, usual)).canonicalFilePath());
+        if (isContainer())
+            return lines;
+        lines += u"Site.folder=%1\nSite.package=%2\n"_s.arg(folder(node), isPackage() ? u"mattermost"_s : QString());
+        return isPackage() && m_site.layout.linksUploads
+                   ? QString(lines + u"Site.stranger=%1/data\n"_s.arg(folder(node)))
+                   : lines;
     }
     void describe(ClusterFile &file) const
     {
@@ -107,11 +123,12 @@ public:
     void install(const QStringList &nodes, const QString &absent) const
     {
         for (const QString &host : nodes + QStringList{u"proxy"_s, u"database"_s, u"here"_s}) {
-            for (const QString &folder : {u"/tmp"_s, u"/etc/systemd/system"_s, u"/var/lib"_s})
+            for (const QString &folder : {u"/tmp"_s, u"/etc/systemd/system"_s, u"/var/lib/dpkg"_s})
                 QDir().mkpath(home(host) + folder);
             write(home(host), {{u"etc/passwd"_s, "root:x:0:0::/:\npostgres:x:0:0::/:\nnobody:x:65534:65534::/:\n"},
                                {u"etc/group"_s, "root:x:0:\npostgres:x:0:\n"}});
-            write(state(host), {{u"project"_s, (isUnusual() ? "chat" : host.toLatin1()) + '\n'},
+            write(state(host), {{u"package"_s, WalkedTools::Old.toLatin1()},
+                                {u"project"_s, (isUnusual() ? "chat" : host.toLatin1()) + '\n'},
                                 {host == absent ? u"disabled"_s : u"active"_s, {}}});
         }
         QByteArray site = "upstream backend {\n";
@@ -160,7 +177,8 @@ public:
         if (isContainer())
             return QString::fromUtf8(content(home(node) + u"/.env"_s)).section(u'\n', 0, 0).section(u'=', 1);
         Files program = read(folder(node), {u"bin"_s, u"client"_s, u"i18n"_s, u"NOTICE.txt"_s});
-        program.removeIf([](const auto &file) { return file.key().startsWith(u"client/plugins/"); });
+        static const QRegularExpression OfTheSite(u"^(client/plugins|bin/data)/|/own-"_s);
+        program.removeIf([](const auto &file) { return file.key().contains(OfTheSite); });
         for (const QString &version : {WalkedTools::Old, WalkedTools::Minor, WalkedTools::Patch}) {
             if (program == WalkedTools::programOf(version))
                 return version;
@@ -187,6 +205,10 @@ private:
         if (isUnusual()) { // what the vendor's guide left
             write(folder(node), {{ConfigFile, R"({"TeamSettings": {"SiteName": "unused"}})"}});
             QDir().mkpath(folder(node) + u"/data"_s);
+        }
+        if (m_site.layout.linksUploads) {
+            EXPECT_TRUE(QDir().mkpath(folder(node)) && QDir().mkpath(home(node) + u"/share"_s) &&
+                        QFile::link(home(node) + u"/share"_s, folder(node) + u"/data"_s));
         }
         writeSite(node, {{ConfigFile, padded(R"({"TeamSettings": {"SiteName": "before"},)"
                                              "\n"

@@ -67,11 +67,11 @@ public:
     {
         link(u"bin"_s, u"stand-in"_s,
              u"sudo runuser ssh gpg gpgv wget nginx pg_dump pg_restore psql postgres mmctl sudoedit apt-get apt-mark "
-             "dpkg dpkg-deb update-system timeout useradd pg_isready systemd-run journalctl"_s);
+             "dpkg dpkg-deb dpkg-query update-system timeout useradd pg_isready systemd-run journalctl"_s);
         link(u"bin"_s, u"systemctl"_s, u"systemctl"_s);
         link(u"bin"_s, u"docker"_s, u"docker"_s);
         link(u"mishaps"_s, u"mishap"_s,
-             u"mv rm cp tar tee sed install mkdir chown wget pg_dump apt-get docker systemctl nginx "
+             u"mv rm cp tar tee sed install mkdir chown wget pg_dump apt-get dpkg docker systemctl nginx "
              "ln rmdir psql pg_restore pg_dumpall pg_conftool pg_ctlcluster pg_upgradecluster"_s);
         link(u"postgres"_s, u"database"_s,
              u"initdb pg_isready psql pg_dump pg_dumpall pg_restore vacuumdb pg_lsclusters pg_conftool pg_ctlcluster "

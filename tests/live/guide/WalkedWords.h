@@ -60,7 +60,7 @@ public:
         // Neither release has a migration that deletes anything.
         const bool leavesNewData =
             back.request.kind().copiesData() &&
-            !back.request.undo.filter(u".start-"_s).filter(QRegularExpression(u"restored|copy"_s)).isEmpty();
+            !back.request.undo.filter(u".switch-"_s).isEmpty(); // anybody may have started the server since
         if (leavesNewData && lossNotices(back).empty())
             m_fault(u"the rollback does not begin with what is lost"_s);
         if (const auto losses = lossesOf(m_bench.rollout->state(), m_bench.cluster.last);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "WalkedCleanUp.h"
 #include "WalkedCommands.h"
 #include "WalkedWords.h"
 #include "guide/plan/Preparation.h"
@@ -61,6 +62,33 @@ public:
         };
         m_data.followServer(m_servers.hasAnnouncedLoss);
         m_data.expectKept(goesForward, std::ranges::any_of(m_bench.events, beginsSwitch));
+        m_hasGoneForward = goesForward;
+    }
+
+    /// Days after a walk: a later change of another setting, the rollback of the finished journal, and a clean-up.
+    void comeBack()
+    {
+        const bool canGoBack = m_kind.isUpgrade() || (m_kind.isOfSettings() && !isInDatabase());
+        if (broken.isEmpty() && m_hasGoneForward && canGoBack)
+            rollBackAfterLaterChange();
+        if (!broken.isEmpty())
+            return;
+        const auto prepare = [this](GuideRequest request) {
+            request.choices.values.insert(m_hosts.values(m_names));
+            return planned(std::move(request));
+        };
+        cleanUpWalked(m_hosts, prepare, [this](const QString &what) { fault(2, what); });
+        m_data.leftovers().expectNothingForeignLost();
+        m_data.expectAsLeft();
+    }
+
+    /// Whether the plan is refused because the site uses what the procedure would move or delete.
+    bool findsUploadsInTheWay()
+    {
+        setUp();
+        const Preparation made = prepared(m_walk.site.procedure);
+        const PlanReason *reason = findReason(made.plan, PlanReason::Kind::InTheWay);
+        return made.decision == Plan::Decision::Refuse && reason && reason->weight == PlanReason::Weight::Refusal;
     }
 
 private:
@@ -109,6 +137,11 @@ private:
         if (m_kind.isMaintenance())
             request.choices.values.insert(u"command"_s, u"sudo update-system"_s);
         request.choices.values.insert(u"sha256"_s, m_tools.checksum(m_to));
+        return planned(std::move(request));
+    }
+
+    Preparation planned(GuideRequest request)
+    {
         m_data.complete(request);
         for (int i = 0; i < 3; ++i)
             m_bench.cluster.sweep();
@@ -148,6 +181,29 @@ private:
         } else {
             m_commands.unlock();
         }
+    }
+
+    void rollBackAfterLaterChange()
+    {
+        const RolloutState finished = state();
+        const Preparation later = planned({.choices = {.procedure = u"config-change"_s,
+                                                       .keys = {u"LogSettings.FileLevel"_s},
+                                                       .values = m_hosts.values(m_names)}});
+        for (const ProcedureCommand &command : later.steps->value().step(PlanTrait::BacksUp)->commands)
+            EXPECT_EQ(m_commands.runAtOnce(command).status, 0);
+        const auto fileOf = [this](const QString &node) { return m_hosts.place(node, WalkedHosts::ConfigFile); };
+        for (const QString &node : std::as_const(m_names))
+            m_data.saveSettings(node, WalkedHosts::content(fileOf(node)).replace("INFO", "WARN"));
+        const Result<ProcedurePlan> back = planRollback(finished, *m_bench.cluster.last);
+        if (!back)
+            return fault(1, u"there is no way back: "_s + back.error().message);
+        m_walk.mishap = Mishap::None;
+        m_walk.step.clear();
+        m_servers.hasAnnouncedDowntime = back.value().hasDowntime();
+        follow(back.value());
+        expectServed(false);
+        if (!WalkedHosts::content(fileOf(m_names.front())).contains("WARN"))
+            fault(2, u"the rollback has undone a later change"_s);
     }
 
     /// False: the person turns back.
@@ -478,6 +534,7 @@ private:
     QString m_failure;
     int m_journals = 0;
     bool m_hasHappened = false;
+    bool m_hasGoneForward = false;
 };
 
 } // namespace rollcall::test

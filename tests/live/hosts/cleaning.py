@@ -83,6 +83,7 @@ class Scenes:
         window.click('^Read the List')
         self.assertIn('It changes nothing.\n', window.agree('Agree'))
         window.see('^The program set aside', 'check-box').queryAction().doAction(0)
+        window.see('^Rollcall has no list of this')
         window.see('^Ready: Delete')
         window.click('^Run…', lambda: any(window.find('^Deletes the chosen items for good')))
         name = window.see('^$', 'text')

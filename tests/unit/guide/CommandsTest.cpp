@@ -115,7 +115,7 @@ TEST_F(CommandsTest, TheStopIsHeldFromTheSwitchToTheStart)
     EXPECT_TRUE(content(u"services"_s).endsWith("systemctl daemon-reload\nsystemctl stop mattermost\n"));
     run(upgrade.step(u"app1.start"_s)->commands, u"app1"_s);
     EXPECT_TRUE(tree(u"units"_s).isEmpty());
-    EXPECT_EQ(tree(u"state"_s).keys(), QStringList{u"kept"_s});
+    EXPECT_EQ(tree(u"state"_s).keys(), (QStringList{u"kept"_s, u"releases/10.12.0"_s}));
 }
 
 TEST_F(CommandsTest, TheTagIsSetInEverySpellingThatComposeReads)

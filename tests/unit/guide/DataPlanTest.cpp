@@ -67,6 +67,26 @@ ProcedureRequest restoreOf(const QString &backup)
     return {.procedure = u"restore"_s, .values = {{u"backup"_s, backup}}};
 }
 
+TEST(DataPlan, FactsThatWereSavedWithAnEarlierScriptKeepTheirFolders)
+{
+    const DataSite site({.procedure = u"backup"_s},
+                        u"Site.store=local\nSite.uploads=/mnt/files\nSite.store=amazons3\nSite.uploads=./data/\n"
+                        "Site.plugins=./extra\nSite.webPlugins=/srv/web\nSite.configured=localhost|talk|5432\n"_s);
+    EXPECT_THAT(site.commands(), AllOf(HasSubstr("uploads='/mnt/files'"), HasSubstr("plugins='/opt/mattermost/extra'"),
+                                       HasSubstr("web_plugins='/srv/web'"), HasSubstr("database='talk'"),
+                                       HasSubstr("client-plugins data'")));
+}
+
+TEST(DataPlan, TheDatabasesUpgradeIsRefusedIfOthersUseItsServerOrItsArchive)
+{
+    const auto said = [](const QString &more) {
+        return DataSite({.procedure = u"upgrade-database"_s}, OnDebian + more).said();
+    };
+    EXPECT_THAT(said(u"Site.archive=on"_s), HasSubstr("Turn archive_mode off"));
+    EXPECT_THAT(said(u"Site.archive=off\nSite.otherDatabases=wiki shop"_s), HasSubstr("connected to wiki, shop"));
+    EXPECT_THAT(said(u"Site.archive=off"_s), AllOf(Not(HasSubstr("archive_mode")), Not(HasSubstr("connected to"))));
+}
+
 TEST(DataPlan, ABackupTakesTheFoldersThatWereSeen)
 {
     const ProcedureRequest backup{.procedure = u"backup"_s};

@@ -30,6 +30,18 @@ TEST(DataProofs, ABackupIsComparedWithItsDatabase)
     EXPECT_EQ(verdictOn(ProofKind::SavedUploads, "", u"no"_s), "good: This backup has no uploads.");
 }
 
+TEST(DataProofs, ACensusAddsUpItsHostsAndSaysWhatWasNotChecked)
+{
+    const auto census = [](const char *figures) { return verdictOn(ProofKind::Census, figures); };
+    EXPECT_EQ(census("places=5 sampled=9 gone=0 unchanged=1 places=5 sampled=9 gone=0 unchanged=1"),
+              "good: The site's folders and files are in place (10), and so are 18 of 18 sampled uploads.");
+    EXPECT_TRUE(census("places=5 changed=1 places=5 unchanged=1").starts_with("bad: The site's files are not"));
+    EXPECT_TRUE(census("unchecked=1 places=5 unchanged=1").contains("were not checked"));
+    EXPECT_TRUE(census("places=5 sampled=9 gone=2 unsure=2 unchanged=1").starts_with("good: Warning: only 7 of 9"));
+    EXPECT_TRUE(census("places=5 sampled=0 unchanged=1").ends_with("No uploads were compared."));
+    EXPECT_TRUE(census("places=5 sampled=9").starts_with("bad: This is not the whole"));
+}
+
 TEST(DataProofs, OnTwoHostsOnlyTheNewestDayIsCompared)
 {
     const auto saved = [](const char *figures) { return verdictOn(ProofKind::SavedUploads, figures, u"yes"_s); };

@@ -47,6 +47,15 @@ TEST_F(RestoreRulesTest, AVersionThatCannotStartOnTheBackupIsRefused)
     EXPECT_EQ(notice(u"10.11.15"_s, u"11.6.4"_s), "");
 }
 
+TEST_F(RestoreRulesTest, ABackupOfALaterReleaseIsRefused)
+{
+    for (const QString &saved : {u"11.7.12"_s, u"10.11.25"_s}) {
+        const ProofResult result = judged(saved, u"10.11.24"_s);
+        EXPECT_FALSE(result.isGood);
+        EXPECT_THAT(result.evidence.english().toStdString(), HasSubstr("later than this server's 10.11.24"));
+    }
+}
+
 TEST_F(RestoreRulesTest, HiddenHistoryIsAnnounced)
 {
     facts[u"edition"_s] = u"enterprise"_s;

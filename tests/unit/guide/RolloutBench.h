@@ -161,6 +161,8 @@ public:
             return u"named=2\nstored=2\nmissing=0\nnewestMissing=0\nlost=0\n"_s;
         case ProofKind::DatabaseCopy:
             return u"tables=112\nrows=1376\nroles=2\nextensions=3\npostgresql="_s + gate.expected;
+        case ProofKind::Census:
+            return u"places=4\nsampled=5\ngone=0\nunsure=0\nunchanged=1\n"_s;
         case ProofKind::Connection:
             return u"connections=5\nwritten=yes\n"_s;
         case ProofKind::Output:

@@ -148,12 +148,89 @@ TEST(Site, AProjectOfAnotherNameIsOfferedAsTheCorrection)
 TEST(Site, SaysWhereSudoWillNotDo)
 {
     const Planned password(u"10.11.2"_s, u"10.11.3"_s, Tarball + u"Site.sudo=refused"_s);
-    EXPECT_THAT(password.said(PlanReason::Kind::NoRoot), HasSubstr("A run asks for it once"));
+    EXPECT_THAT(password.said(PlanReason::Kind::NoRoot), HasSubstr("has not read it. A run is refused"));
     EXPECT_EQ(password.made.plan.decision, Plan::Decision::Warn);
     const Planned rootless(u"10.11.2"_s, u"10.11.3"_s, u"Site.engine=[name=seccomp,profile=builtin name=rootless]"_s,
                            InstallSettings{.composeFiles = {u"/srv/chat/a.yml"_s}});
     EXPECT_THAT(rootless.said(PlanReason::Kind::NoRoot), HasSubstr("rootless"));
     EXPECT_EQ(rootless.made.plan.decision, Plan::Decision::Refuse);
+}
+
+const QString UsualPlaces =
+    u"Site.store=local\nSite.used=configFile|/opt/mattermost/config/config.json|"
+    "/opt/mattermost/config/config.json\n"
+    "Site.used=webPluginFolder|/opt/mattermost/client/plugins|/opt/mattermost/client/plugins\n"_s;
+
+TEST(Site, AnUpgradeIsRefusedIfTheSiteUsesWhatItWouldMoveOrDelete)
+{
+    const QString package = QString(Tarball).replace(u"package="_s, u"package=mattermost"_s);
+    const auto way = [](const QString &read) {
+        const Planned site(u"10.11.2"_s, u"10.11.3"_s, read + u'\n' + UsualPlaces);
+        return (site.made.decision == Plan::Decision::Refuse ? "refused: " : "") +
+               site.said(PlanReason::Kind::InTheWay);
+    };
+    const QString belowBin = u"Site.used=dataFolder|/opt/mattermost/bin/data|/opt/mattermost/bin/data"_s;
+    EXPECT_THAT(way(Tarball + belowBin),
+                testing::StartsWith("refused: app1 uses /opt/mattermost/bin/data, which the upgrade would move"));
+    EXPECT_THAT(way(Tarball + u"Site.used=dataFolder|/srv/up|/opt/mattermost/client/up"_s), HasSubstr("refused"));
+    const QString linked = u"Site.used=dataFolder|/opt/mattermost/data|/mnt/share\n"_s;
+    const QString certificate = u"Site.used=file|/opt/mattermost/cert.pem|/opt/mattermost/cert.pem"_s;
+    EXPECT_EQ(way(Tarball + linked + certificate), "");
+    EXPECT_THAT(way(package + linked + u"Site.stranger=/opt/mattermost/data"_s),
+                testing::StartsWith("refused: app1 uses /opt/mattermost/data, which Mattermost's package deletes"));
+    EXPECT_THAT(way(package + certificate), testing::StartsWith("refused: app1 uses /opt/mattermost/cert.pem"));
+    EXPECT_EQ(way(package), "");
+    EXPECT_THAT(way(package + u"Site.stranger=/opt/mattermost/notes"_s),
+                testing::StartsWith("Mattermost's package deletes /opt/mattermost/notes on app1. Rollcall sets"));
+}
+
+TEST(Site, WhatStopsAServerIsFramedByACensus)
+{
+    Planned site(u"10.11.2"_s, u"10.11.3"_s, Tarball + UsualPlaces, {}, 2);
+    const auto ids = [&site] {
+        QStringList all;
+        std::ranges::transform(site.steps().steps, std::back_inserter(all), &ProcedureStep::id);
+        return all.join(u' ').toStdString();
+    };
+    EXPECT_THAT(ids(),
+                AllOf(HasSubstr("all.prepare app1.take-census app1.drain"),
+                      HasSubstr("app1.start app1.compare-census app1.undrain"), HasSubstr("app2.start app2.undrain")))
+        << "app2 was not read";
+    site.request.answers.add(u"app2"_s, Tarball + UsualPlaces);
+    site.request.choices.keys = {u"SqlSettings.Trace"_s};
+    for (const auto &[procedure, stops] : {std::pair(u"restart"_s, true),
+                                           {u"maintain"_s, true},
+                                           {u"config-change"_s, true},
+                                           {u"backup"_s, false},
+                                           {u"capture"_s, false}}) {
+        site.request.choices.procedure = procedure;
+        site.request.choices.to.clear();
+        site.plan();
+        EXPECT_EQ(ids().contains("all.take-census"), stops) << ids();
+        EXPECT_EQ(ids().contains("app2.compare-census"), stops) << ids();
+    }
+}
+
+TEST(Site, ARebootIsRefusedIfTheServiceWouldStayOff)
+{
+    Planned site(u"10.11.2"_s, {}, Tarball + u"UnitFileState=disabled"_s);
+    site.request.choices = {.procedure = u"maintain"_s, .values = {{u"command"_s, u"true"_s}}};
+    site.plan();
+    EXPECT_EQ(site.said(PlanReason::Kind::CannotStart), "");
+    site.request.choices.values.insert(u"reboots"_s, u"yes"_s);
+    site.plan();
+    EXPECT_THAT(site.said(PlanReason::Kind::CannotStart), HasSubstr("sudo systemctl enable mattermost"));
+    EXPECT_EQ(site.made.decision, Plan::Decision::Refuse);
+}
+
+TEST(Site, RoomIsJudgedWithAReserve)
+{
+    const auto warning = [](int free) {
+        return Planned(u"10.11.2"_s, u"10.11.3"_s, Tarball + u"Site.postgres=15.8|900\nSite.dumpRoom=%1"_s.arg(free))
+            .said(PlanReason::Kind::LittleRoom);
+    };
+    EXPECT_THAT(warning(1000), HasSubstr("must stay free"));
+    EXPECT_EQ(warning(3000), "");
 }
 
 TEST(Site, AFactBeatsADefault)
