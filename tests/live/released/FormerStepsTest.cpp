@@ -43,11 +43,12 @@ protected:
     void runFormer(std::span<const ProcedureCommand> commands)
     {
         static const QRegularExpression Archive(uR"(mattermost-[\d.]+-linux)"_s);
-        static const QRegularExpression Downloads(uR"((?<= )/tmp\b)"_s);
+        static const QRegularExpression Downloads(uR"((?<=[ '])/tmp\b)"_s);
         m_mayFail = true;
         for (const ProcedureCommand &command : commands) {
             QString text = command.run;
             text.replace(Downloads, path(u"down"_s)).replace(u"/opt/mattermost"_s, path(u"opt/mattermost"_s));
+            text.replace(u"/var/lib/rollcall"_s, path(u"state"_s)).replace(u"/etc/systemd/system"_s, path(u"units"_s));
             text.replace(Archive, u"mattermost-10.12.0-linux"_s);
             text.replace(u"mattermost:mattermost"_s, u"%1:%2"_s.arg(::geteuid()).arg(::getegid()));
             if (command.host == u"node1" && !text.contains(u"wget ") && !text.contains(u"sha256sum "))
@@ -62,7 +63,9 @@ protected:
         run(u"rm -rf opt/* storage down/* state units"_s);
         packRelease();
         install();
-        run(u"mv 'opt/matter most' opt/mattermost && cp mirror/* down/"_s);
+        const bool hasOwnFolder = release.version >= std::string_view("0.7.0");
+        const QString download = hasOwnFolder ? u"down/rollcall-10.11.15-to-11.7.9"_s : u"down"_s;
+        run(u"mv 'opt/matter most' opt/mattermost && mkdir -p %1 && cp mirror/* %1/"_s.arg(download));
         QMap<QString, QByteArray> before = program();
         const std::span commands(former.step(u"node1.replace"_s)->commands);
         runFormer(former.step(u"all.prepare"_s)->commands);
@@ -142,6 +145,79 @@ TEST_P(FormerSteps, ANodeThatWasOnlyPreparedIsUpgraded)
     replaceAsFormer(*state.plan, 0);
     follow(ownPlanFor(state, m_file).value(), state.step);
     expectUpgraded();
+}
+
+/// Begins with the files that a real run left on its host.
+class LeftOnHost : public FormerSteps
+{
+protected:
+    LeftOnHost()
+    {
+        const std::optional<InstallSettings> onBench = m_file.install;
+        m_file = cluster(u"server.json"_s);
+        m_file.install = onBench;
+        m_request.values.remove(u"tar"_s);
+    }
+
+    /// Unpacks the files that belong to this journal, and returns its state with the bench's folders.
+    RolloutState unpack(const QString &name) const
+    {
+        run(uR"(set -e; tar -xzf '%1' --no-same-owner; mv var/lib/rollcall state
+            if [ -d tmp ]; then mv tmp/* down; fi
+            if [ -d etc ]; then mv etc/systemd/system units; fi
+            find state -type f -exec sed -i "s,/etc/systemd/system,$ROOT/units,; s,/opt/,$ROOT/opt/," {} +)"_s.arg(
+            files.copy(name + u".host.tar.gz"_s)));
+        RolloutState state = rolloutFrom(Journal::read(files.copy(name + u".journal"_s)).value()).value();
+        auto plan = std::make_shared<ProcedurePlan>(*state.plan);
+        for (QString &value : plan->request.values)
+            value.replace(u"/opt/mattermost"_s, path(u"opt/mattermost"_s));
+        plan->request.values.insert(m_request.values);
+        state.plan = plan;
+        return state;
+    }
+
+    void expectFreeToStart(const QString &version) const
+    {
+        EXPECT_TRUE(run(u"opt/mattermost/bin/mattermost version"_s).contains(version));
+        EXPECT_EQ(tree(u"opt/mattermost/client"_s).keys().filter(u"/"_s).size(), 2) << "a plugin and its earlier copy";
+        EXPECT_TRUE(QFile::exists(path(u"opt/mattermost/client/%1.js"_s.arg(version))));
+        EXPECT_TRUE(tree(u"units"_s).isEmpty());
+        EXPECT_FALSE(QFile::exists(path(u"state/release"_s)));
+        EXPECT_TRUE(tree(u"down"_s).isEmpty());
+    }
+
+    /// What the three changes of settings have set, in their order; 0: not set.
+    std::array<int, 3> changedSettings() const
+    {
+        const QJsonValue sql = QJsonDocument::fromJson(content(u"opt/mattermost/config/config.json"_s))[u"SqlSettings"];
+        return {sql[u"MaxOpenConns"].toInt(), sql[u"MaxIdleConns"].toInt(), sql[u"QueryTimeout"].toInt()};
+    }
+};
+INSTANTIATE_TEST_SUITE_P(Release, LeftOnHost, testing::Values(releaseNamed("0.7.0")), releaseName);
+
+TEST_P(LeftOnHost, AHalfDoneSwitchIsFinishedAndItsHoldIsReleased)
+{
+    const RolloutState state = unpack(u"run"_s);
+    follow(ownPlanFor(state, m_file).value(), state.step);
+    expectFreeToStart(u"11.7.13"_s);
+}
+
+TEST_P(LeftOnHost, AHalfDoneSwitchIsUndoneAndItsHoldIsReleased)
+{
+    rollBack(unpack(u"run"_s));
+    expectFreeToStart(u"10.11.15"_s);
+}
+
+TEST_P(LeftOnHost, AHalfDoneChangeOfSettingsIsUndoneAlone)
+{
+    rollBack(unpack(u"config-change"_s));
+    EXPECT_EQ(changedSettings(), (std::array{200, 30, 0}));
+}
+
+TEST_P(LeftOnHost, TheLaterOfTwoChangesIsUndoneAlone)
+{
+    rollBack(unpack(u"second-change-finished"_s));
+    EXPECT_EQ(changedSettings(), (std::array{200, 0, 0}));
 }
 
 } // namespace

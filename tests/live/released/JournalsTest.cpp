@@ -424,5 +424,41 @@ TEST_P(JournalsOf060, ACopyInAContainerKeepsItsName)
     EXPECT_TRUE(ways.commands.contains(u"container='postgres-20270105T185756Z'"));
 }
 
+using JournalsOf070 = Journals;
+INSTANTIATE_TEST_SUITE_P(Release, JournalsOf070, testing::Values(releaseNamed("0.7.0")), releaseName);
+
+TEST_P(JournalsOf070, AHalfDoneRunGoesOnOrBack)
+{
+    const Ways ways = waysFrom(u"run"_s, cluster(u"server.json"_s));
+    EXPECT_EQ(ways.on.join(u' '), u"replace start soak verify tidy");
+    EXPECT_EQ(ways.back.join(u' '), u"undo-replace undo-stop-all undo-prepare verify-back");
+}
+
+TEST_P(JournalsOf070, ARestoreKeepsTheNamesOfItsDatabases)
+{
+    const Ways cut = waysFrom(u"restore"_s, cluster(u"server.json"_s));
+    EXPECT_EQ(cut.on.join(u' '), u"switch-to-backup start-restored purge-caches prove-restore verify-running");
+    EXPECT_EQ(cut.back.join(u' '), u"undo-switch-to-backup undo-stop-all verify-back");
+    const Ways finished = waysFrom(u"restore-finished"_s, cluster(u"server.json"_s));
+    EXPECT_EQ(finished.back.join(u' '), u"undo-start-restored undo-switch-to-backup undo-stop-all verify-back");
+    for (const QString &commands : {cut.commands, finished.commands}) {
+        EXPECT_TRUE(commands.contains(u"incoming='rollcall_before_20270110T111708Z_mattermost'"));
+        EXPECT_TRUE(commands.contains(u"outgoing='rollcall_restored_20270110T111708Z_mattermost'"));
+    }
+}
+
+TEST_P(JournalsOf070, ChangesOfSettingsGoOnOrBack)
+{
+    const ClusterFile file = cluster(u"server.json"_s);
+    EXPECT_EQ(waysFrom(u"config-change"_s, file).on.join(u' '), u"stop-alone start-again soak verify-serving");
+    for (const auto &[journal, key] : {std::pair(u"first-change-finished"_s, u"SqlSettings.MaxOpenConns"_s),
+                                       std::pair(u"second-change-finished"_s, u"SqlSettings.MaxIdleConns"_s),
+                                       std::pair(u"config-change"_s, u"SqlSettings.QueryTimeout"_s)}) {
+        const Ways ways = waysFrom(journal, file);
+        EXPECT_EQ(ways.back.join(u' '), u"undo-edit-alone verify-back");
+        EXPECT_TRUE(ways.commands.contains(key)) << key.toStdString();
+    }
+}
+
 } // namespace
 } // namespace rollcall::test

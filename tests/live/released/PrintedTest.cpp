@@ -71,10 +71,6 @@ protected:
         QStringList result = (Shape(printed(name)).*compare)(now);
         // That depends on the day of the run.
         result.removeIf([](const QString &each) { return each == "plan.data_old"_L1; });
-        // The changelog has an upgrade step for these: some are gone, and the others may be null.
-        static const QRegularExpression Withdrawn(
-            uR"(^\.((notes|changelog)\[\]\.summary|unclearSeconds|(minutes|strategy|impact\.failedOfUsers):)|evidence\.leads$)"_s);
-        result.removeIf([](const QString &each) { return each.contains(Withdrawn); });
         return result;
     }
 
@@ -111,8 +107,7 @@ TEST_F(Printed, EveryCommandTakesItsFlags)
         captured(u"^  rollcall ([a-z]+)"_s, QString::fromUtf8(printed(u"help/rollcall.txt"_s)));
     EXPECT_EQ(commands.size(), 21U);
     for (const QString &command : commands) {
-        static const QRegularExpression Withdrawn(u"\n  --realistic .*"_s); // the changelog has its upgrade step
-        const QString help = QString::fromUtf8(printed(u"help/%1.txt"_s.arg(command))).remove(Withdrawn);
+        const QString help = QString::fromUtf8(printed(u"help/%1.txt"_s.arg(command)));
         QStringList arguments{command};
         // A flag that lost its value, or got one, would change what the following words mean.
         const QString flag = u"^  (--?[a-z-]+(?: \\S+)?)  "_s;
@@ -134,7 +129,7 @@ TEST_F(Printed, EveryCommandTakesItsFlags)
 TEST_F(Printed, EveryCodeIsKnown)
 {
     const QStringList codes = QString::fromUtf8(printed(u"codes.txt"_s)).split(u'\n', Qt::SkipEmptyParts);
-    EXPECT_EQ(codes.size(), 120);
+    EXPECT_EQ(codes.size(), 121);
     for (const QString &code : codes)
         EXPECT_TRUE(codeFromName(code).has_value()) << code.toStdString();
 }
@@ -216,7 +211,7 @@ TEST_F(Printed, OtherBuiltInClusters)
     {
         DemoProgram usual;
         usual.file();
-        EXPECT_EQ(lostOf(u"demo-realistic.json"_s, Shape(usual.out)), QStringList());
+        EXPECT_EQ(lostOf(u"demo-default.json"_s, Shape(usual.out)), QStringList());
     }
     DemoProgram gitlab({u"--product"_s, u"gitlab-roles"_s});
     const auto plan = start({u"guide"_s, gitlab.file(), u"upgrade"_s, u"--to"_s, u"18.2.99"_s, u"--json"_s});
@@ -255,6 +250,8 @@ TEST_F(Printed, CommandsOnAHealthyCluster)
 
     const QStringList maintain{u"guide"_s, file, u"maintain"_s, u"--command"_s, u"true"_s, u"--reboot"_s};
     EXPECT_EQ(lostOf(u"guide-maintain.json"_s, run(maintain, 1)), QStringList());
+    const QStringList change{u"guide"_s, file, u"config-change"_s, u"SqlSettings.MaxOpenConns=200"_s};
+    EXPECT_EQ(lostOf(u"guide-config-change.json"_s, run(change, 1)), QStringList());
     const ReleasedFiles tried(releaseNamed("0.5.0"));
     EXPECT_EQ(lostOf(u"guide-trial.json"_s,
                      run(upgrade(u"11.7.13"_s) + QStringList{u"--trial"_s, tried.copy(u"trial.json"_s)}, 1)),
@@ -308,6 +305,19 @@ TEST_F(Printed, CommandsOnAClusterInTrouble)
         return missing.isEmpty();
     });
     EXPECT_EQ(missing, QStringList());
+}
+
+TEST_F(Printed, TheChangesSinceAWatch)
+{
+    DemoProgram demo;
+    const QString file = demo.file();
+    {
+        const auto watch = start({u"watch"_s, file, u"--json"_s});
+        ASSERT_TRUE(waitUntil([&watch] { return watch->out.contains("healthy"); })) << watch->errors.toStdString();
+    }
+    demo.say("set node3 SqlSettings.MaxOpenConns 50");
+    demo.say("reload node3");
+    EXPECT_EQ(lostOf(u"compare-history.json"_s, run({u"compare"_s, file, u"--history"_s}, 1)), QStringList());
 }
 
 TEST_F(Printed, MetricsOfAllProducts)

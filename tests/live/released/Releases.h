@@ -42,7 +42,7 @@ struct Release
 };
 
 /// Oldest first.
-inline const std::array<Release, 6> &releases()
+inline const std::array<Release, 7> &releases()
 {
     using enum HistoryEvent::Kind;
     static const std::array all{
@@ -171,7 +171,27 @@ inline const std::array<Release, 6> &releases()
                 .alertQueue = "alerts/8cdd11ebbfa5bd18/964bdaba34f42b1b.json",
                 .isOfWindow = false,
                 .goroutinesStatus = 1,
-                .seconds = {63.015, 0, 0}}};
+                .seconds = {63.015, 0, 0}},
+        Release{.version = "0.7.0",
+                .madeAt = "2027-01-10T11:22:00Z",
+                .replayStatus = 0,
+                .agreedCommands = "^",
+                .firstReminder = {},
+                .samples = 651,
+                .events = {{IncidentOpened, 1}, {WatchStarted, 1}},
+                .incidents = 1,
+                .openIncidents = 1,
+                .changes = 3,
+                .night = {406, 171},
+                .recorded = {355, 156},
+                .bundledFiles = 85,
+                .workUntil = "2027-01-10T13:17:11.030Z",
+                .workDueAt = "2027-01-10T11:18:36.147Z",
+                .drainUntil = "2027-01-10T13:16:49.969Z",
+                .alertQueue = "alerts/9674b4d4ccbfb032/964bdaba34f42b1b.json",
+                .isOfWindow = false,
+                .goroutinesStatus = 1,
+                .seconds = {52.004, 0, 0}}};
     return all;
 }
 

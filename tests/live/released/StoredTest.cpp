@@ -5,6 +5,8 @@
 #include "StoredFixture.h"
 
 #include "alerts/desktop/NotifySettings.h"
+#include "alerts/sharing/AlertSilences.h"
+#include "audit/HostAnswers.h"
 #include "base/Utc.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/archive/OpenedFiles.h"
@@ -12,12 +14,14 @@
 #include "guide/plan/ReleaseFeed.h"
 #include "history/ClusterHistory.h"
 #include "history/HistoryFolders.h"
+#include "history/StoredReadings.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/transfer/AnswerExcerpt.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "incidents/IncidentJson.h"
 #include "live/commands/Program.h"
 #include "platform/SavedFile.h"
+#include "probe/RefusedPasswords.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
 #include "support/WaitFor.h"
@@ -254,9 +258,9 @@ TEST_P(Stored, HistoryHasEveryChangeOfState)
         [&](QObject *context, auto done) { kept->recorder().readChanges(0, now, 100, done).keepIn(context); });
     ASSERT_EQ(changes.size(), release.changes);
     EXPECT_TRUE(std::ranges::all_of(changes, &StateChange::isWhole));
-    // The newest is first. Before the crash, two releases also recorded a note.
+    // The newest is first. Before the crash, some releases also recorded a note.
     const StateChange &outage =
-        changes[changes.size() - (isFirstRelease() || release.version == std::string_view("0.6.0") ? 3 : 2)];
+        changes[changes.size() - (isFirstRelease() || release.version >= std::string_view("0.6.0") ? 3 : 2)];
     EXPECT_EQ(outage.before, State::Ok);
     EXPECT_EQ(outage.nodesIn(State::Critical), 1);
     EXPECT_EQ(std::ranges::count(outage.state->findings, Code::NodeUnreachable, &Finding::code), 1);
@@ -426,6 +430,59 @@ TEST_P(StoredBy050, TheReleaseFeedStillCounts)
     EXPECT_EQ(loaded.value().complaint, QString());
     const UpgradeData &data = loaded.value().data;
     EXPECT_EQ(data.versionsAsOf(), std::max(data.asOf, QDate(2027, 1, 3))) << "only newer notes take its place";
+}
+
+using StoredSince070 = Stored;
+INSTANTIATE_TEST_SUITE_P(Release, StoredSince070, testing::ValuesIn(releasesSince("0.7.0")), releaseName);
+
+TEST_P(StoredSince070, TheLastReadingsHaveEveryNode)
+{
+    const LastReadings readings =
+        storedreadings::read(QFileInfo(files.copy(u"history/production-ab8e18ef/last-readings"_s)).path());
+    for (const QString &name : {u"node1"_s, u"node2"_s, u"node3"_s}) {
+        SCOPED_TRACE(name.toStdString());
+        ASSERT_TRUE(readings.contains(name));
+        const LastReading &node = readings.at(name);
+        EXPECT_EQ(node.version.value, u"10.11.15"_s);
+        EXPECT_FALSE(node.plugins.value.isEmpty());
+        EXPECT_EQ(node.settings.value.values.value(u"SqlSettings.MaxOpenConns"_s), u"300"_s);
+    }
+}
+
+TEST_P(StoredSince070, ARefusedPasswordStaysRefused)
+{
+    files.copy(u"refused-passwords/8d8f2049271efe3a/d7ff981c51ef1fa1"_s);
+    RefusedPasswords refused;
+    refused.setFolder(RefusedPasswords::folderFor(cluster(u"login.json"_s), files.filePath(u"agreements.json"_s)));
+    const auto isRefused = [&refused](const QByteArray &login) {
+        const Secret header(QByteArray("Basic " + login.toBase64()));
+        return refused.refusalOf(u"http://127.0.0.1:9098/health "_s, header).has_value();
+    };
+    EXPECT_TRUE(isRefused("watcher:wrong"));
+    EXPECT_FALSE(isRefused("watcher:another"));
+}
+
+TEST_P(StoredSince070, PlannedMaintenanceStillHolds)
+{
+    const QJsonObject before = stored(u"maintenance/28350fa2bf1ce0ef.silences"_s);
+    const AlertSilences silences = AlertSilences::from(before);
+    EXPECT_TRUE(holdsAllOf(silences.stored().value(u"maintenance"), before.value(u"maintenance")));
+    ASSERT_EQ(silences.maintenance.size(), 1U);
+    EXPECT_TRUE(silences.maintenance.front().holds(clock.utc(), u"node1"_s));
+    EXPECT_FALSE(silences.maintenance.front().holds(clock.utc(), u"node2"_s));
+}
+
+TEST_P(StoredSince070, TheOutputOfItsHostScriptTellsTheInstallation)
+{
+    HostAnswers answers;
+    EXPECT_EQ(answers.add({}, QString::fromUtf8(files.read(u"host-output.txt"_s))).incomplete, QStringList());
+    const HostFacts *host = answers.host(u"node1"_s);
+    ASSERT_NE(host, nullptr);
+    EXPECT_EQ(host->installation.folder, u"/opt/mattermost"_s);
+    EXPECT_EQ(host->installation.owner, u"mattermost"_s);
+    EXPECT_EQ(host->installation.clusters.size(), 1U);
+    ASSERT_NE(answers.lastBackup(), nullptr);
+    EXPECT_EQ(answers.lastBackup()->folder, u"/var/backups/mattermost/mattermost-20270110T111656Z"_s);
 }
 
 using StoredByWindow = Stored;
