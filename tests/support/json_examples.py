@@ -12,7 +12,6 @@ WIDTH = 88
 # The keys of these objects are data, such as the names of nodes.
 OPEN = re.compile(r'(^|\.)(evidence|fields|values|holds|meta|share\.\w+\.nodes|history\.\w+)$')
 # The files that the last release printed have rarer keys than one run does. By the start of their names, longest first:
-WITHDRAWN = {'changelog.summary', 'notes.summary', 'unclearSeconds'}  # the changelog has their upgrade step
 SECTIONS = {'guide-follow': 'Following a procedure', 'bundle-verify': 'Verifying a bundle',
             'bundle-open': 'Opening a bundle', 'logs-patterns': 'Log patterns', 'report-period': 'Summary of a period',
             'report': 'Incident report', 'webhook': 'Alerts',
@@ -95,8 +94,7 @@ def key_faults():
         yield 'report.md: the output of the last release was not found'
     literals = {word for path in ROOT.glob('app/**/*.cpp') for word in re.findall(r'"(\w+)"', path.read_text())}
     for title, text in sections().items():
-        yield from (f'report.md, {title}: does not describe {key}' for key in undescribed(title, released(title))
-                    if key not in WITHDRAWN)
+        yield from (f'report.md, {title}: does not describe {key}' for key in undescribed(title, released(title)))
         keys = names_in(' '.join(re.findall(r'^\|[^|]*', text, re.M)))
         yield from (f'report.md, {title}: the program has no {key}' for key in sorted(keys - literals))
 

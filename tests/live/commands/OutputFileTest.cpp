@@ -60,7 +60,7 @@ TEST(OutputFile, WhatTheLastReleaseWroteIsOfOneKind)
     using enum OutputKind;
     const std::pair<QString, OutputKind> files[] = {{u"released/0.1.0/stored/bundle.zip"_s, Bundle},
                                                     {u"released/0.6.0/stored/bundle.zip"_s, Bundle},
-                                                    {u"released/0.6.0/printed/trial.json"_s, TrialResult},
+                                                    {u"released/0.7.0/printed/trial.json"_s, TrialResult},
                                                     {u"outputs/bundle.zip.gpg"_s, EncryptedBundle},
                                                     {u"outputs/hosts.sh.txt"_s, HostScript},
                                                     {u"outputs/incident.html"_s, Report},

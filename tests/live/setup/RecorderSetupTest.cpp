@@ -231,7 +231,7 @@ TEST_F(RecorderSetupTest, AMachineThatCannotRecordIsLeftAlone)
     ASSERT_TRUE(saveFile(program, "#!/bin/sh\necho rollcall 0.6.0"));
     ASSERT_TRUE(choose(u"again"_s));
     ASSERT_TRUE(says(recorder(), u"0.6.0 is too old"_s));
-    ASSERT_TRUE(saveFile(program, "#!/bin/sh\necho rollcall 0.7.0; echo unknown key >&2; exit 3"));
+    ASSERT_TRUE(saveFile(program, "#!/bin/sh\necho rollcall 99.0.0; echo unknown key >&2; exit 3"));
     ASSERT_TRUE(choose(u"again"_s) && choose(u"prepare"_s));
     EXPECT_TRUE(says(recorder(), u"may need an upgrade: unknown key"_s));
     write(recorder(), u"page"_s, "/nowhere/status.html");
