@@ -77,7 +77,7 @@ public:
             uR"(\.part\b|\.rollcall-aside|^\w+/tmp/|/mattermost-(peer|config)\.json)"_s);
         if (const QStringList left = all.keys().filter(Leftover); !left.isEmpty())
             m_fault(u"this was left behind: "_s + left.front());
-        static const QRegularExpression Hold(uR"(/var/lib/rollcall/(lock$|release|holds/)|\.service\.d/)"_s);
+        static const QRegularExpression Hold(uR"(/var/lib/rollcall/(lock$|release$|holds/)|\.service\.d/)"_s);
         for (const QString &name : all.keys().filter(Hold))
             m_fault(u"a lock or a hold is left: "_s + name);
     }

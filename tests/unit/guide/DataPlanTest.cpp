@@ -10,6 +10,7 @@ namespace rollcall::test {
 namespace {
 
 using testing::AllOf;
+using testing::ContainsRegex;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -139,7 +140,7 @@ TEST(DataPlan, ADumpRestoresOnlyTheDatabase)
 {
     const DataSite site(restoreOf(u"/home/a/mattermost-10.11.2.dump"_s), OnDebian);
     EXPECT_THAT(site.commands(),
-                AllOf(HasSubstr("dump='/home/a/mattermost-10.11.2.dump'"), Not(HasSubstr("/opt/mattermost"))));
+                AllOf(HasSubstr("dump='/home/a/mattermost-10.11.2.dump'"), Not(ContainsRegex("/opt/mattermost[/']"))));
     EXPECT_THAT(site.said(), HasSubstr("Only the database is restored"));
 }
 

@@ -156,8 +156,8 @@ TEST_F(OwnFilesTest, ACopyUnderASharedNameIsToldByItsTime)
     setLimits(50, 2000);
     const ProcedurePlan first = beginChange(u"Users"_s, {}, {{u"copiedBetween"_s, u"98 103"_s}});
     setLimits(77, 2000);
-    const ProcedurePlan second = beginChange(u"Channels"_s, {}, {{u"copiedBetween"_s, u"300 305"_s}});
-    setLimits(77, 3000);
+    const ProcedurePlan second = beginChange(u"Users"_s, {}, {{u"copiedBetween"_s, u"300 305"_s}});
+    setLimits(90, 3000);
     EXPECT_THAT(attempt(second.step(u"app1.edit-alone"_s)->back.commands), HasSubstr("It is not known which"));
     attempt(first.step(u"app1.edit-alone"_s)->back.commands);
     EXPECT_EQ(limits(), R"({"TeamSettings":{"Channels":3000,"Users":50}})");
