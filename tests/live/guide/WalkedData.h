@@ -23,7 +23,7 @@ public:
     void setUp(const QStringList &nodes)
     {
         m_nodes = nodes;
-        m_leftovers.setUp();
+        m_leftovers.setUp(m_kind.copiesData());
         if (m_kind.copiesData()) {
             m_database.emplace(m_hosts);
             m_firstServer = m_database->folder();

@@ -18,8 +18,9 @@ public:
         : m_hosts(hosts), m_fault(std::move(fault))
     {}
 
-    /// Somebody keeps things under names that a procedure might think of.
-    void setUp()
+    /// Somebody keeps things under names that a procedure might think of. A real database does not name the old
+    /// upload, so a clean-up shows it and asks.
+    void setUp(bool hasDatabase)
     {
         for (const QString &name : {u"app1/opt/mattermost-trial/data/upload"_s, u"app1/tmp/mattermost-upgrade/notes"_s,
                                     u"app1/tmp/mattermost-%1-linux-amd64.tar.gz"_s.arg(WalkedTools::Minor),
@@ -36,7 +37,8 @@ public:
                 (m_hosts.isPackage() ? m_foreign : m_movable).insert(program + name, "This is " + name.toLatin1());
         }
         if (m_hosts.layout().hasPast && !m_hosts.isContainer()) { // as 0.7 left it, with no list
-            m_movable.insert(program + u"rollcall-9.11.0-to-10.5.0/old/bin/data/20250101/teams/id/file"_s,
+            m_movable.insert(program + u"rollcall-9.11.0-to-10.5.0/old/bin/data/20250101/teams/id/"_s +
+                                 (hasDatabase ? u"own-file"_s : u"file"_s),
                              "An only copy.");
             m_movable.insert(program + u"rollcall-10.5.0-to-10.11.2/old/bin/own-script"_s, "An earlier script.");
         }
