@@ -115,7 +115,8 @@ private:
                           {u"app1/opt/staging/bin/mattermost"_s, "The other site's program."}});
         const QString kept = u"backup\t20200101T000000Z\t%1\t%3\nprogram\t20200101T000000Z\t%2\t%3\n"_s.arg(
             m_hosts.home(backup), m_hosts.home(program), m_hosts.home(u"app1/opt/staging mattermost"_s));
-        WalkedHosts::write(m_hosts.home(u"app1"_s), {{u"var/lib/rollcall/kept"_s, kept.toUtf8()}});
+        for (const QString &host : {u"app1"_s, u"app2"_s, u"app3"_s, u"database"_s}) // they share the folder of backups
+            WalkedHosts::write(m_hosts.home(host), {{u"var/lib/rollcall/kept"_s, kept.toUtf8()}});
     }
 
     QSet<QByteArray> backups() const
