@@ -222,13 +222,15 @@ QString digestOf(const ConfigFact &config)
 static std::optional<NodeResult> hasWantedSettings(const GateContext &context, const Known<ConfigFact> &config)
 {
     const QStringList read = config.value.values.keys();
+    // Mattermost adds a slash to the folder of uploads, and takes it from the site's address.
+    const auto bare = [](const QString &text) { return text.endsWith(u'/') ? text.chopped(1) : text; };
     bool areAllSeen = context.wantsNothingElse;
     for (const auto &[key, value] : context.wantedSettings.asKeyValueRange()) {
         const auto own = std::ranges::find_if(
             read, [&key](const QString &each) { return each.compare(key, Qt::CaseInsensitive) == 0; });
         if (own == read.end() || config.value.unreadable.contains(*own))
             areAllSeen = false;
-        else if (config.value.values[*own] != value)
+        else if (bare(config.value.values[*own]) != bare(value))
             return NodeResult{Verdict::NotYet,
                               QT_TRANSLATE_NOOP("Wording", "On {nodes}, {setting} is not “{value}” yet."),
                               nullptr,

@@ -260,10 +260,13 @@ void RolloutSession::publishWork()
     const RolloutState &state = m_rollout->state();
     if (m_leftAt && state.step > *m_leftAt + 1 && !state.plan->steps[state.step - 1].commands.empty())
         m_leftAt.reset(); // somebody has gone on by hand
+    EvidencePtr ended = evidenceOfEnd(*state.plan);
+    if (state.current())
+        ended.edit().said.detail = u"at the step “%1”"_s.arg(state.current()->title.english());
     if (const RunStop *stop = m_goAhead && !state.isOver() ? m_goAhead->stop() : nullptr) {
         planned.stop = evidenceOf(*stop, *m_rollout);
     } else if (m_leftAt && !state.isOver()) {
-        planned.stop = evidenceOfEnd(*state.plan);
+        planned.stop = ended;
         if (m_rollout->cluster() && areUsersCutOff(*m_rollout))
             planned.stop.edit().work.cutsOff = true;
     }
@@ -272,7 +275,7 @@ void RolloutSession::publishWork()
     QJsonObject about{{u"title"_s, state.plan->title.toJson()},
                       {u"step"_s, state.current() ? state.current()->title.toJson() : QJsonObject()}};
     if (m_goAhead || m_leftAt)
-        about.insert(OngoingWork::StopIfEnded, evidenceJson(*evidenceOfEnd(*state.plan)));
+        about.insert(OngoingWork::StopIfEnded, evidenceJson(*ended));
     const bool isNews = std::exchange(m_publishedAbout, about) != about;
     if (m_work && (isChanged || isNews || !m_workTrouble.isEmpty())) {
         const Result<void> written = m_work->update(m_published, about);

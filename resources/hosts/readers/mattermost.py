@@ -15,6 +15,7 @@ from typing import Any, Callable, Dict, Iterable, List, NamedTuple, Tuple
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 SERVICE, HOME, *COMPOSE = sys.argv[1:]
+PROGRAMS = ("mattermost", "mmctl", "platform")
 facts: List[str] = []
 mounts: Dict[str, str] = {}  # the host path of each mount of the server
 
@@ -166,6 +167,18 @@ def say_named_files(server: Server, config: Any, variables: Dict[str, str]) -> N
         attempt(say_used, "logs", server, logs)
 
 
+def say_unit_files() -> None:
+    """The scripts and variables with which systemd starts the server, if they lie in its folder."""
+    keys = "FragmentPath,DropInPaths,EnvironmentFiles,ExecCondition,ExecStartPre,ExecStart,ExecStartPost,ExecStop"
+    home = os.path.realpath(HOME) + "/"
+    shown = ask("systemctl", "show", SERVICE, "-p", keys)
+    for path in sorted(set(re.findall("(?:" + re.escape(HOME) + r")?/[^\s;'\"]+", shown))):
+        real = os.path.realpath(path)
+        is_inside = path.startswith(HOME + "/") or real.startswith(home)
+        if is_inside and os.path.isfile(real) and real not in (home + "bin/" + each for each in PROGRAMS):
+            say_used("file", Server("/", [], []), path)
+
+
 def say_strangers() -> None:
     """What is not the program's, but lies where an upgrade replaces the program."""
     home = os.path.realpath(HOME)
@@ -177,7 +190,7 @@ def say_strangers() -> None:
     own -= spared
     if home + "/bin/mattermost" not in own:  # no list has a tarball's files, but its programs are known
         home += "/bin"
-        own = {home + "/" + each for each in ("mattermost", "mmctl", "platform")}
+        own = {home + "/" + each for each in PROGRAMS}
     for parent, folders, files in os.walk(home):
         for path in sorted(os.path.join(parent, each) for each in folders + files):
             is_stranger = os.path.islink(path) if path in spared else path not in own
@@ -290,5 +303,6 @@ if found:
 if COMPOSE:
     attempt(say_planned_mounts)
 else:
+    attempt(say_unit_files)
     attempt(say_strangers)
 sys.stdout.buffer.write("".join(each + "\n" for each in facts).encode())

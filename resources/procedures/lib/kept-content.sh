@@ -16,6 +16,11 @@ unlisted_in() { # the files in a folder that no run of this site is known to hav
     mattermost-*:own)
       files_in "$1" | grep -vxF "$(echo SHA256SUMS; cut -c 67- "$1/SHA256SUMS" 2>/dev/null)" ||
         true ;;
+    .rollcall-*:own) # what is no upload, and is not the same in the folder in use
+      [ ! -d "$1" ] || (cd "$1" && find . -regextype posix-extended \
+        -regex '\./([0-9]{8}|teams|users|emoji|brand|config\.json)' -prune -o \
+        ! -type d -printf '%P\n' |
+        while IFS= read -r name; do cmp -s "./$name" "../$name" || printf '%s\n' "$name"; done) ;;
     *:own) ;;
     *) files_in "$1" ;;
   esac

@@ -28,7 +28,10 @@ named = [p for p in changed if names & {p[0].lower(), '.'.join(p).lower()}
 left = repaired or {(s, k): v for s, d in json.loads(sys.argv[6] or '{}').items()
                     for k, v in d.items()}
 left = {'.'.join(p).lower(): v for p, v in left.items() if sys.argv[5] == 'yes'}
-again = ['.'.join(p) for p in named if left.get('.'.join(p).lower(), now.get(p)) != now.get(p)]
+def bare(value):  # Mattermost adds a last slash to some values, and takes it from others
+    return value.rstrip('/') if isinstance(value, str) else value
+again = ['.'.join(p) for p in named
+         if bare(left.get('.'.join(p).lower(), now.get(p))) != bare(now.get(p))]
 if again:
     sys.exit('Changed again since: %s. Roll that back first, or abort and set the old value with '
              'config-change.' % ', '.join(again))

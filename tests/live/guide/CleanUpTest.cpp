@@ -201,6 +201,17 @@ TEST_F(CleanUpTest, WhatNoListHasIsShownAndAskedFor)
     EXPECT_THAT(shell(deletion(item)).toStdString(), testing::EndsWith("left=0\n"));
 }
 
+TEST_F(CleanUpTest, WhatARestoreSetAsideBesidesUploadsIsShown)
+{
+    const QString aside = Site + u"data/.rollcall-before-"_s + Old;
+    record(u"files"_s, Old, path(aside), Site.chopped(1));
+    write(aside + u"/upload"_s, "live");
+    write(aside + u"/users/id/profile.png"_s, "earlier");
+    EXPECT_EQ(listed().cleanUp->items.front().doubt, QString());
+    write(aside + u"/archive/contract.pdf"_s, "somebody's");
+    EXPECT_THAT(listed().cleanUp->items.front().doubt.toStdString(), testing::EndsWith(": archive/contract.pdf"));
+}
+
 TEST_F(CleanUpTest, TheOnlyCopyOfAnUploadStays)
 {
     const QString upload = u"20260101/teams/noteam/id/a file"_s;

@@ -121,6 +121,13 @@ TEST_F(InstallationTest, WhatIsUsedAndWhatIsNotTheProgramsIsNamed)
             R"([ "$1" = -L ] && cd "$ROOT"/opt/m* && ls -d "$PWD"/bin "$PWD"/bin/mattermost "$PWD"/logs)");
     seen = look();
     EXPECT_EQ(seen.strangers.join(u' ').remove(home), u"/cert.pem /plugins /bin/old"_s);
+
+    program(u"systemctl"_s, R"sh(cd "$ROOT"/opt/m* && echo "EnvironmentFiles=$PWD/cert.pem (ignore_errors=yes)
+        ExecStart={ path=$PWD/bin/old/file ; argv[]=/bin/sh $PWD/bin/mattermost $PWD/bin ; }")sh");
+    EXPECT_EQ(look().used,
+              (std::vector<Installation::Place>{{u"file"_s, home + u"/bin/old/file"_s, home + u"/bin/old/file"_s},
+                                                {u"file"_s, home + u"/cert.pem"_s, home + u"/cert.pem"_s}}))
+        << "what the unit names";
 }
 
 TEST_F(InstallationTest, TheConfigurationIsTheOneInUse)

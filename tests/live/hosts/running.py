@@ -264,8 +264,8 @@ class Scenes:
         node.let_go()
         wait_for(lambda: not node.is_busy(), 'the end of the stop')
         self.assertEqual(node.jobs(), ['stop mattermost'])
-        self.assertIn('the guide was closed halfway',
-                      self.desktop.output(self.desktop.program, 'check', self.site.file))
+        self.assertRegex(self.desktop.output(self.desktop.program, 'check', self.site.file),
+                         '(?s)the guide was closed halfway.*Stop Mattermost on node1')
 
         node.hold('echo Job for mattermost.service failed. >&2; exit 1')
         guide = Guide(self.site, 'restart', '--run')  # the same command

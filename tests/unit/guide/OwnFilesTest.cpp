@@ -102,6 +102,45 @@ TEST_F(OwnFilesTest, OnlyAnUploadThatTheDatabaseStillNamesMustBeThere)
     EXPECT_THAT(compared(restart), HasSubstr("is another one than before"));
 }
 
+TEST_F(OwnFilesTest, ACensusLooksWhereTheServerLooks)
+{
+    program(u"mattermost"_s, "read -r line");
+    QProcess server;
+    server.setWorkingDirectory(path(Home));
+    takeCensus();
+    server.start(path(u"bin/mattermost"_s));
+    ASSERT_TRUE(server.waitForStarted());
+    const auto use = [this](const QString &folder) {
+        write(ConfigFile, uR"({"FileSettings": {"Directory": "%1"}})"_s.arg(folder).toUtf8());
+    };
+    use(u"./data/"_s);
+    m_request.values.insert(u"censusMark"_s, u"2"_s);
+    const ProcedurePlan restart = plan();
+    attempt(restart.step(u"all.take-census"_s)->commands);
+    use(path(u"new"_s));
+    EXPECT_THAT(compared(restart), HasSubstr("The server now uses a folder that lacks the uploads"));
+    run(u"cp -r storage new"_s);
+    EXPECT_THAT(compared(restart), HasSubstr("24 of 24"));
+    server.closeWriteChannel();
+    EXPECT_TRUE(server.waitForFinished());
+}
+
+TEST_F(OwnFilesTest, ALaterReleaseIsToldByTheNamesOfItsMigrations)
+{
+    program(u"psql"_s, R"(case $* in *"'own'"*) cat "$ROOT/own";; *"'saved'"*) cat "$ROOT/saved";; esac)");
+    m_request.procedure = u"restore"_s;
+    m_request.values.insert(u"backup"_s, path(u"backup"_s));
+    const QString check = plan().step(u"stage-backup"_s)->commands.at(1).run;
+    const auto judged = [&](const QString &own, const QString &saved) {
+        return run(u"for n in %1; do echo m$n\\|$n\\|own; done >own\n"
+                   "for n in %2; do echo m$n\\|$n\\|saved; done >saved\n(\n%3\n) || :"_s.arg(own, saved, check))
+            .toStdString();
+    };
+    EXPECT_THAT(judged(u"141 195"_s, u"141 142 143 195"_s), HasSubstr("it has the migration m142."));
+    EXPECT_EQ(judged(u"141 142 143"_s, u"141 195"_s), "");
+    EXPECT_EQ(judged(u"141 142 143"_s, u"141 142 143 195"_s), "") << "the same release, reached from an older one";
+}
+
 TEST_F(OwnFilesTest, ACensusOfAnotherRunProvesNothing)
 {
     takeCensus();

@@ -17,6 +17,15 @@ before=$(noted database)
 if [ -n "$before" ] && now=$(which_database) && [ "$now|" != "$before" ]; then
   moved="$moved${moved:+ }The database $database is another one than before."
 fi
+first=$(noted upload | head -n 1 | cut -d '|' -f 2-)
+if [ -n "$first" ] && [ -n "$(noted served)" ] && [ -n "$(served_folders)" ] && ! is_served; then
+  other=$(served_folders | while IFS= read -r folder; do
+    [ ! -d "$folder/${first%%/*}" ] || printf '%s\n' "$folder"
+  done | head -n 1)
+  [ -n "$other" ] ||
+    moved="$moved${moved:+ }The server now uses a folder that lacks the uploads in $uploads."
+  uploads=${other:-$uploads}
+fi
 gone=$(noted upload | while IFS='|' read -r size name; do
   [ "$(stat -Lc %s "$uploads/$name" 2>/dev/null)" = "$size" ] || printf '%s\n' "$name"
 done)

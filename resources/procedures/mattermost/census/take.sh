@@ -20,6 +20,7 @@ note() {
     ! found=$(whereabouts "$path") || printf 'place|%s|%s\n' "$path" "$found"
   done
   ! found=$(which_database) || echo "database|$found|"
+  ! is_served || echo 'served|yes'
   (sample)
 }
 if ! is_taken; then

@@ -12,9 +12,12 @@ set -eu
 connect
 migrations() { sql -d "$1" -c "SELECT name, version, '$2' FROM db_migrations" 2>/dev/null || :; }
 own=$(migrations "$database" own)
-# Some are ported back to older releases, so the later release has the first that the other lacks.
-first=$({ echo "$own"; migrations "$restored" saved; } | awk -F '|' '{ n[$1]++; row[$1] = $0 }
-  END { for (name in n) if (n[name] == 1) print row[name] }' | sort -t '|' -k 2,2n | head -n 1)
+# The later release has the first one that the other lacks. One whose number has no neighbour was
+# ported back to older releases, and tells nothing.
+first=$({ echo "$own"; migrations "$restored" saved; } | awk -F '|' '
+  { n[$1]++; row[$1] = $0; number[$1] = $2; has[$2] = 1 }
+  END { for (name in n) if (n[name] == 1 && (has[number[name] - 1] || has[number[name] + 1]))
+    print row[name] }' | sort -t '|' -k 2,2n | head -n 1)
 [ -z "$own" ] || [ "${first##*|}" != saved ] ||
   fail "The backup is from a later version of Mattermost: it has the migration ${first%%|*}." \
     'Upgrade this server first.'
