@@ -95,6 +95,7 @@ TEST(Report, Whole)
               R"({"aspect":"logs","checked":false,"reason":"only read on demand","remedy":null})");
     for (const QString &key : {u"headline"_s, u"impact"_s, u"problems"_s}) // see ProblemsTest
         EXPECT_FALSE(report.take(key).isUndefined());
+    EXPECT_EQ(report.take(u"rollcall"_s).toString(), QString::fromLatin1(programVersion()));
     EXPECT_EQ(
         bytes(report),
         R"({"cluster":"production","databases":[],"findings":[{"code":"node.unreachable",)"
@@ -112,11 +113,9 @@ TEST(Report, Whole)
         R"("severity":"critical","since":"2026-11-20T20:00:15.040Z"}],"goroutines":null,)"
         R"("gossipAddress":"10.0.0.2","holds":null,"hostname":"app2","latencyMs":null,"name":"app2","product":"mattermost",)"
         R"("schemaVersion":"121","searchBackend":null,"sees":null,"state":"critical",)"
-        R"("url":"http://10.0.0.2:8065","version":null}],"parts":[],"proxy":null,"rollcall":")" +
-            std::string(programVersion()) +
-            R"(","schema":1,)"
-            R"("startedAt":"2026-11-20T20:00:00.000Z","state":"critical",)"
-            R"("verdict":"app2 is down: connection refused, twice in 15 s; app1 is healthy on 10.11.2."})");
+        R"("url":"http://10.0.0.2:8065","version":null}],"parts":[],"proxy":null,"schema":1,)"
+        R"("startedAt":"2026-11-20T20:00:00.000Z","state":"critical",)"
+        R"("verdict":"app2 is down: connection refused, twice in 15 s; app1 is healthy on 10.11.2."})");
 }
 
 TEST(Report, ProxyFindingsNameNoNode)
