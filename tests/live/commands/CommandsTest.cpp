@@ -54,7 +54,7 @@ TEST(Commands, VersionAndHelpNeedNoDisplay)
 {
     Program version({u"--version"_s});
     EXPECT_EQ(version.status(), 0);
-    EXPECT_EQ(version.out, QByteArray("rollcall ").append(programVersion()).append('\n'));
+    EXPECT_EQ(version.out, QByteArray("rollcall ").append(rollcall::programVersion()).append('\n'));
     for (const QStringList &arguments : {QStringList{u"--help"_s}, QStringList{u"check"_s, u"--help"_s}}) {
         Program help(arguments);
         EXPECT_EQ(help.status(), 0);
