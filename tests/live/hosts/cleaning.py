@@ -73,6 +73,24 @@ class Scenes:
         guide.wait()
         self.assertEqual(set(self.offers()), {f'before-{NEW}', PROGRAM})
 
+    def test_the_window_asks_for_the_password_of_sudo_before_it_plans(self):
+        self.site.hosts['node1'].run('sed -i s/NOPASSWD:// /etc/sudoers; echo deploy:opensesame | chpasswd; '
+                                     'chmod o-rwx /opt/mattermost')
+        window = Window(self.desktop, self.site.file)
+        self.addCleanup(window.kill)
+        window.see('^chat, Production')
+        window.press('ctrl+u')
+        window.see('^Enter the Password', 'push-button')
+        window.click('^Run the Upgrade…')
+        for sentence, password in ('needs a password', 'wrong'), ('did not accept the password', 'opensesame'):
+            window.see(sentence, within='dialog')
+            field = window.see('', 'password-text', 'dialog')
+            field.queryComponent().grabFocus()
+            window.type(field, password)
+            window.see('^Go On$', 'push-button', 'dialog').queryAction().doAction(0)
+        window.see('^Run the Upgrade$', 'push-button')
+        self.assertNotIn('needs a password', window.text())
+
     def test_the_window_deletes_what_is_ticked(self):
         window = Window(self.desktop, self.site.file)
         self.addCleanup(window.kill)
@@ -86,6 +104,7 @@ class Scenes:
         window.see('^Rollcall has no list of this')
         window.see('^Ready: Delete')
         window.click('^Run…', lambda: any(window.find('^Deletes the chosen items for good')))
+        window.see('^Yes$', 'check-box').queryAction().doAction(0)
         name = window.see('^$', 'text')
         name.queryComponent().grabFocus()
         window.type(name, 'chat')
