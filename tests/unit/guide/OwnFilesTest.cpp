@@ -129,7 +129,7 @@ TEST_F(OwnFilesTest, ALaterReleaseIsToldByTheNamesOfItsMigrations)
 {
     program(u"psql"_s, R"(case $* in *"'own'"*) cat "$ROOT/own";; *"'saved'"*) cat "$ROOT/saved";; esac)");
     m_request.procedure = u"restore"_s;
-    m_request.values.insert(u"backup"_s, path(u"backup"_s));
+    m_request.values.insert({{u"backup"_s, path(u"backup"_s)}, {u"stamp"_s, u"20270101T000000Z"_s}});
     const QString check = plan().step(u"stage-backup"_s)->commands.at(1).run;
     const auto judged = [&](const QString &own, const QString &saved) {
         return run(u"for n in %1; do echo m$n\\|$n\\|own; done >own\n"
