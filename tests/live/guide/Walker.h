@@ -112,7 +112,9 @@ private:
         if (m_kind.isRepair())
             WalkedHosts::write(
                 m_hosts.folder(u"app2"_s),
-                {{u"config/config.json"_s, WalkedHosts::padded(R"({"TeamSettings": {"SiteName": "odd"}})")}});
+                {{u"config/config.json"_s, WalkedHosts::padded(R"({"TeamSettings": {"SiteName": "odd"},)"
+                                                               "\n"
+                                                               R"("LogSettings": {"FileLevel": "INFO"}})")}});
         m_servers.setUp(m_names);
         m_data.setUp(m_names);
         if (m_kind.copiesData())
