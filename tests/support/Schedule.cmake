@@ -19,7 +19,7 @@ set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(live_longwatch_large "MonthTest.*:Users/AccessWeek.*/2")
 # These take minutes, so each is divided among this many processes.
 set(live_commands_shards 4)
-set(live_guide_shards 4)
+set(live_guide_shards 6)
 # A test that computes takes a core: all of these parts, and these tests of other parts.
 set(computing_parts quick sanitized large)
 set(computing fuzz_replay live_board live_faults live_longwatch live_released live_users packages)
