@@ -20502,8 +20502,8 @@ Auf der von {publicHost} oder auf allen: Eine Firewall oder Sicherheitsgruppe bl
         <translation>Ohne sie lässt sich dieses Upgrade nicht zurückrollen.</translation>
     </message>
     <message>
-        <source>Rollcall always keeps the newest full backup.</source>
-        <translation>Rollcall behält immer die neueste vollständige Sicherung.</translation>
+        <source>Rollcall keeps the latest backup, and the newest full backup.</source>
+        <translation>Rollcall behält die letzte Sicherung und die neueste vollständige Sicherung.</translation>
     </message>
     <message>
         <source>A switch was left half done, and needs it.</source>

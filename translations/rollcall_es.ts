@@ -20502,8 +20502,8 @@ En la de {publicHost} o en todas: un cortafuegos o un grupo de seguridad bloquea
         <translation>Sin ellos, esa actualización no se puede revertir.</translation>
     </message>
     <message>
-        <source>Rollcall always keeps the newest full backup.</source>
-        <translation>Rollcall siempre conserva la copia de seguridad completa más reciente.</translation>
+        <source>Rollcall keeps the latest backup, and the newest full backup.</source>
+        <translation>Rollcall conserva la última copia de seguridad y la copia completa más reciente.</translation>
     </message>
     <message>
         <source>A switch was left half done, and needs it.</source>

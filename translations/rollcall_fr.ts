@@ -20502,8 +20502,8 @@ Celle de {publicHost}, ou toutes&#xa0;: un pare-feu ou un groupe de sécurité b
         <translation>Sans elles, cette mise à niveau ne peut pas être annulée.</translation>
     </message>
     <message>
-        <source>Rollcall always keeps the newest full backup.</source>
-        <translation>Rollcall conserve toujours la dernière sauvegarde complète.</translation>
+        <source>Rollcall keeps the latest backup, and the newest full backup.</source>
+        <translation>Rollcall conserve la dernière sauvegarde, ainsi que la sauvegarde complète la plus récente.</translation>
     </message>
     <message>
         <source>A switch was left half done, and needs it.</source>

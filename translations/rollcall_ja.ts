@@ -20272,8 +20272,8 @@ The one that {publicHost} leads to, or all: a firewall or security group blocks 
         <translation>削除すると、そのアップグレードをロールバックできなくなります。</translation>
     </message>
     <message>
-        <source>Rollcall always keeps the newest full backup.</source>
-        <translation>Rollcall は最新の完全バックアップを常に保持します。</translation>
+        <source>Rollcall keeps the latest backup, and the newest full backup.</source>
+        <translation>Rollcall は、直近のバックアップと最新の完全バックアップを保持します。</translation>
     </message>
     <message>
         <source>A switch was left half done, and needs it.</source>

@@ -51,7 +51,7 @@ std::pair<const char *, const char *> keptWordsOf(const KeptItem &item)
 const char *sentenceOfNeed(const QString &need)
 {
     if (need == "newest"_L1)
-        return QT_TRANSLATE_NOOP("Wording", "Rollcall always keeps the newest full backup.");
+        return QT_TRANSLATE_NOOP("Wording", "Rollcall keeps the latest backup, and the newest full backup.");
     if (need == "unfinished"_L1)
         return QT_TRANSLATE_NOOP("Wording", "A switch was left half done, and needs it.");
     if (need == "uploads"_L1)
