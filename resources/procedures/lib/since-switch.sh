@@ -4,7 +4,10 @@
 database='{dbName}'
 since='{switchedAt}'
 count_since_switch() { # if the command succeeds, which tells that the site has switched
-  ("$@") >/dev/null 2>&1 || { echo 'Since the switch: posts=0 files=0 accounts=0'; return; }
+  if [ "$("$@" >/dev/null 2>&1 || echo no)" = no ]; then # one that cannot tell exits instead
+    echo 'Since the switch: posts=0 files=0 accounts=0'
+    return
+  fi
   (connect && sql -d "$database" -v since="$since" <<'END'
 SELECT format('Since the switch: posts=%s files=%s accounts=%s',
   (SELECT count(*) FROM posts WHERE deleteat = 0 AND createat >= :'since'),

@@ -125,22 +125,6 @@ TEST_F(OwnFilesTest, ACensusLooksWhereTheServerLooks)
     EXPECT_TRUE(server.waitForFinished());
 }
 
-TEST_F(OwnFilesTest, ALaterReleaseIsToldByTheNamesOfItsMigrations)
-{
-    program(u"psql"_s, R"(case $* in *"'own'"*) cat "$ROOT/own";; *"'saved'"*) cat "$ROOT/saved";; esac)");
-    m_request.procedure = u"restore"_s;
-    m_request.values.insert({{u"backup"_s, path(u"backup"_s)}, {u"stamp"_s, u"20270101T000000Z"_s}});
-    const QString check = plan().step(u"stage-backup"_s)->commands.at(1).run;
-    const auto judged = [&](const QString &own, const QString &saved) {
-        return run(u"for n in %1; do echo m$n\\|$n\\|own; done >own\n"
-                   "for n in %2; do echo m$n\\|$n\\|saved; done >saved\n(\n%3\n) || :"_s.arg(own, saved, check))
-            .toStdString();
-    };
-    EXPECT_THAT(judged(u"141 195"_s, u"141 142 143 195"_s), HasSubstr("it has the migration m142."));
-    EXPECT_EQ(judged(u"141 142 143"_s, u"141 195"_s), "");
-    EXPECT_EQ(judged(u"141 142 143"_s, u"141 142 143 195"_s), "") << "the same release, reached from an older one";
-}
-
 TEST_F(OwnFilesTest, ACensusOfAnotherRunProvesNothing)
 {
     takeCensus();
@@ -217,6 +201,8 @@ TEST_F(OwnFilesTest, UnderComposeARollbackKeepsOtherVariables)
         EXPECT_EQ(content(u"opt/.env"_s),
                   "POSTGRES_IMAGE_TAG=17\nLIMIT=\"5\n0\"\n# note\nLATER=1\nMM_TEAMSETTINGS_USERS=50\n");
     }
+    run(u"rm opt/.env-*-before"_s);
+    EXPECT_THAT(attempt(step.back.commands), HasSubstr("is gone. Abort"));
 }
 
 TEST_F(OwnFilesTest, ADumpOfALaterReleaseIsToldByTheNamesOfItsMigrations)
@@ -237,6 +223,7 @@ TEST_F(OwnFilesTest, ADumpOfALaterReleaseIsToldByTheNamesOfItsMigrations)
     EXPECT_TRUE(isRefused(older, later));
     EXPECT_FALSE(isRefused(later, older));
     EXPECT_FALSE(isRefused(older, older));
+    EXPECT_FALSE(isRefused(later, later + "ported|195\n")) << "the same release, reached from an older one";
     EXPECT_FALSE(isRefused("", later));
 }
 

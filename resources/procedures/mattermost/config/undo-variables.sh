@@ -12,7 +12,11 @@ was_finished='{wasFinished}'
 set -eu
 . ./own-copy.sh
 before=$(own_copy "$before")
-[ -e "$before" ] || exit 0
+if [ ! -e "$before" ]; then # there was no file then, or somebody has deleted the copy
+  ! grep -qsiE "^ *(export +)?($pattern) *[=:]" "$env_file" ||
+    fail "The copy $before is gone. Abort, and edit $env_file by hand."
+  exit 0
+fi
 env_file=$(readlink -f "$env_file")
 undone() {
   python3 -I - "$before" "$edited" "$env_file" "$pattern" "$was_finished" <<'END'
